@@ -1,8 +1,16 @@
+import type { SeenMessage } from './message-scanner.js'
 import type { Portal, PreparedText } from './portals.js'
 import type { LoggedText } from './trace-log.js'
 
 /** What the server has yet to answer. */
-export type Request =
+export type Request = Asked & {
+  /** Takes back what the recorder has made of it, if the server refuses or skips it. */
+  readonly undo?: () => void
+}
+
+type Asked =
+  /** CopyData, CopyDone or CopyFail that the server has not asked for yet, as pgx sends them. */
+  | { readonly kind: 'rows'; readonly message: SeenMessage }
   | { readonly kind: 'query'; readonly text: LoggedText | undefined }
   | { readonly kind: 'parse' | 'describe'; readonly statement: PreparedText | undefined }
   | { readonly kind: 'bind' | 'close' | 'describe-portal' | 'sync' | 'call' }
@@ -17,6 +25,8 @@ export class Requests {
   private waiting: Request[] = []
 
   get current(): Request | undefined {
+    // Outside of a COPY the server drops its rows without an answer.
+    while (this.waiting[0]?.kind === 'rows') this.waiting.shift()
     return this.waiting[0]
   }
 
@@ -42,9 +52,12 @@ export class Requests {
     return { skipped, isSynced: at >= 0 }
   }
 
-  /** While a server waits for the rows of a COPY, it ignores each Sync. */
-  dropSyncs(): void {
-    const [current, ...others] = this.waiting
-    if (current) this.waiting = [current, ...others.filter(({ kind }) => kind !== 'sync')]
+  /** What the client has sent already of the COPY that begins now. Until its end the server ignores each Sync. */
+  takeRows(): readonly SeenMessage[] {
+    const isLast = (one: Request) => one.kind === 'rows' && one.message.type !== 'd'
+    const last = this.waiting.findIndex(isLast)
+    const taken = this.waiting.splice(1, last < 0 ? this.waiting.length : last)
+    this.waiting.splice(1, 0, ...taken.filter(({ kind }) => kind !== 'rows' && kind !== 'sync'))
+    return taken.flatMap((one) => (one.kind === 'rows' ? [one.message] : []))
   }
 }

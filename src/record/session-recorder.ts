@@ -95,15 +95,21 @@ export class SessionRecorder implements Onlooker {
   }
 
   private asked(message: SeenMessage): void {
-    const { type, body } = message
+    const { type } = message
     if (type === 'Q') this.letters = SYNCED
     else if ('PBDECHS'.includes(type)) this.letters += type
-    if (type === 'd') this.copy.push(body)
-    else if (type === 'c') this.copy.end()
-    else if (type === 'f') this.copy.breakOff()
+    if ('dcf'.includes(type)) this.copied(message)
     else if (type === 'S') this.synced()
     else if (type === 'F') this.called()
     else if ('QPBDEC'.includes(type)) this.request(message)
+  }
+
+  private copied(message: SeenMessage): void {
+    if (!this.copy.isUnderWay) {
+      if (this.requests.current) this.requests.push({ kind: 'rows', message })
+    } else if (message.type === 'd') this.copy.push(message.body)
+    else if (message.type === 'c') this.copy.end()
+    else this.copy.breakOff()
   }
 
   private request(frame: SeenMessage): void {
@@ -129,8 +135,7 @@ export class SessionRecorder implements Onlooker {
       case 'parse': {
         const { name, sql, parameterOids: oids } = message
         const statement = { name, sql, oids, declared: oids }
-        this.statements.set(message.name, statement)
-        return { kind: 'parse', statement }
+        return { kind: 'parse', statement, undo: this.keep(name, statement) }
       }
       case 'bind':
         this.portals.bind(message, this.statements.get(message.statement))
@@ -146,9 +151,19 @@ export class SessionRecorder implements Onlooker {
   }
 
   private closes(message: FrontendMessage): Request {
-    if (message.kind === 'close' && message.of === 'portal') this.portals.drop(message.name)
-    else if (message.kind === 'close') this.statements.delete(message.name)
+    if (message.kind !== 'close') return { kind: 'close' }
+    if (message.of !== 'portal') return { kind: 'close', undo: this.keep(message.name, undefined) }
+    this.portals.drop(message.name)
     return { kind: 'close' }
+  }
+
+  /** Gives a name to a statement, or to none. Returns how to take that back. */
+  private keep(name: string, statement: PreparedText | undefined): () => void {
+    const before = this.statements.get(name)
+    const set = (one: PreparedText | undefined) =>
+      one ? this.statements.set(name, one) : this.statements.delete(name)
+    if (!this.isSkipping) set(statement)
+    return () => this.statements.get(name) === statement && set(before)
   }
 
   /** A message that is not recorded still has an answer. */
@@ -239,8 +254,8 @@ export class SessionRecorder implements Onlooker {
   }
 
   private awaitsRows(body: Buffer): void {
-    this.requests.dropSyncs()
     this.copy.begin(this.currentText(), body[0] === 1 ? 'binary' : 'text')
+    for (const message of this.requests.takeRows()) this.copied(message)
   }
 
   private failed(sqlstate: string): void {
@@ -255,6 +270,7 @@ export class SessionRecorder implements Onlooker {
   private skipAfter(failed: Request, sqlstate: string): void {
     const { skipped, isSynced } = this.requests.skip()
     this.isSkipping = !isSynced
+    for (const { undo } of skipped.toReversed()) undo?.()
     const [first, ...others] = skipped.flatMap((one) => (one.kind === 'execute' ? [one.text] : []))
     if (first) this.report(first, sqlstate)
     else if (failed.kind === 'parse' && failed.statement) {

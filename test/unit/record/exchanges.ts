@@ -79,3 +79,54 @@ export const exchanges: Readonly<Record<string, readonly Exchange[]>> = {
     [pack(copyData('1'), copyFail('no more')), pack(error('57014'), ready)],
   ],
 }
+
+const rowsOf = (text: string) => pack(copyData(text), message('c'))
+const copied = pack(copyIn, done, ready)
+const extended = (sql: string) => pack(parse('', sql, []), bind('', [], 'text'), execute(0), sync())
+
+/** Clients that send the rows of a COPY before the server asks for them. Each loads `a` into a and `b` into b. */
+export const earlyRows: Readonly<Record<string, readonly Exchange[]>> = {
+  'one COPY after the other': [
+    [pack(query('COPY a FROM STDIN'), rowsOf('a\n')), copied],
+    [pack(query('COPY b FROM STDIN'), copyData('b')), copyIn],
+    [rowsOf('\n'), pack(done, ready)],
+  ],
+  'both before the first answer': [
+    [
+      pack(query('COPY a FROM STDIN'), rowsOf('a\n'), query('COPY b FROM STDIN'), rowsOf('b\n')),
+      pack(copied, copied),
+    ],
+  ],
+  'by the extended protocol': [
+    [
+      pack(
+        ...['a', 'b'].flatMap((t) => [extended(`COPY ${t} FROM STDIN`), rowsOf(`${t}\n`), sync()]),
+      ),
+      pack(prepared, copied, prepared, copied),
+    ],
+  ],
+  'behind a COPY that is refused': [
+    [pack(query('COPY nosuch FROM STDIN'), rowsOf('lost\n')), pack(error('42P01'), ready)],
+    [pack(query('COPY a FROM STDIN'), rowsOf('a\n')), copied],
+    [pack(query('COPY b FROM STDIN'), rowsOf('b\n')), copied],
+  ],
+}
+
+const keeps = (unheeded: Buffer, sqlstate: string): readonly Exchange[] => [
+  [pack(parse('s', 'SELECT 1', []), sync()), pack(message('1'), ready)],
+  [pack(unheeded, sync()), pack(error(sqlstate), ready)],
+  [pack(bind('s', [], 'text'), execute(0), sync()), pack(message('2'), done, ready)],
+]
+
+/** The server still has `SELECT 1` under the name that is executed last. */
+export const keptStatements: Readonly<Record<string, readonly Exchange[]>> = {
+  'a Parse that fails': keeps(parse('s', 'SELECT 2', []), '42P05'),
+  'a Close and a Parse that are skipped': keeps(
+    pack(
+      parse('', 'SELEC', []),
+      serialize.close({ type: 'S', name: 's' }),
+      parse('s', 'SELECT 2', []),
+    ),
+    '42601',
+  ),
+}

@@ -5,7 +5,9 @@ import { statementsOf } from '../../../src/model/plan.js'
 import { SessionRecorder } from '../../../src/record/session-recorder.js'
 import { TraceLog } from '../../../src/record/trace-log.js'
 import { convertTrace } from '../cases/import/trace/convert-trace.js'
-import { done, exchanges, pack, query, ready } from './exchanges.js'
+import { done, earlyRows, exchanges, keptStatements, pack, query, ready } from './exchanges.js'
+
+const ALL = { ...exchanges, ...earlyRows, ...keptStatements }
 
 /** What is written of these exchanges when the bytes arrive in packets of these sizes. */
 function recorded(names: readonly string[], sizes: readonly number[]): readonly TraceLine[] {
@@ -23,7 +25,7 @@ function recorded(names: readonly string[], sizes: readonly number[]): readonly 
       at += size
     }
   }
-  for (const [client, server] of names.flatMap((name) => exchanges[name] ?? [])) {
+  for (const [client, server] of names.flatMap((name) => ALL[name] ?? [])) {
     inPackets(client, (packet) => recorder.client(packet))
     inPackets(server, (packet) => recorder.server(packet))
   }
@@ -36,7 +38,7 @@ const replayed = (lines: readonly TraceLine[]) =>
 
 test('the packets in which messages arrive make no difference', () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 20 })
-  const names = fc.array(fc.constantFrom(...Object.keys(exchanges)), { maxLength: 12 })
+  const names = fc.array(fc.constantFrom(...Object.keys(ALL)), { maxLength: 12 })
   fc.assert(
     fc.property(names, sizes, (chosen, cuts) => {
       expect(recorded(chosen, cuts)).toEqual(recorded(chosen, [1 << 20]))
@@ -81,6 +83,19 @@ test('a recording is replayed as it was sent', () => {
     ['was not executed, because a statement before it had failed', 1],
     ['is a COPY that the client broke off', 1],
   ])
+})
+
+test.each(Object.keys(earlyRows))('rows that are sent early belong to their COPY: %s', (name) => {
+  const { plan } = replayed(recorded([name, 'simple'], [1 << 20]))
+  expect(statementsOf(plan).slice(-3)).toMatchObject([
+    { sql: 'COPY a FROM STDIN', copyData: { text: 'a\n' } },
+    { sql: 'COPY b FROM STDIN', copyData: { text: 'b\n' } },
+    { sql: 'SELECT 1' },
+  ])
+})
+
+test.each(Object.keys(keptStatements))('a prepared statement stays after %s', (name) => {
+  expect(statementsOf(replayed(recorded([name], [1 << 20])).plan).at(-1)?.sql).toBe('SELECT 1')
 })
 
 test('statements are replayed in the order of their answers, so that none waits for a lock', () => {

@@ -44,7 +44,7 @@ rollback;
 -- @params INTEGER '1'
 SELECT id, name, eggs, weight, price, born, seen, tame FROM duck WHERE id = $1;
 -- @session copy
--- @data none
+-- @data hex 5047434f50590aff0d0a0000000000000000000002000000040000006a000000076d616c6c6172640002000000040000006bffffffff
 copy "duck" ( "id", "name" ) from stdin binary;
 -- @session pool
 -- @delivery prepared params=binary messages=PDSBE formats=10111111 declared=0
