@@ -138,7 +138,7 @@ function inOldSyntax(tokens: readonly Token[]): readonly Option[] {
 
 const KNOWN = new Set([
   ...['format', 'freeze', 'delimiter', 'null', 'header', 'quote', 'escape', 'encoding'],
-  ...['force_null', 'force_not_null'],
+  ...['force_null', 'force_not_null', 'log_verbosity'],
 ])
 /** Options of some versions of PostgreSQL that change which rows are stored, or what of them. */
 const NOT_SUPPORTED = new Set(['default', 'on_error', 'reject_limit'])

@@ -20,7 +20,11 @@ export function copyPieces(data: CopyData, copy: CopyFromStdin): CopyPieces | un
 }
 
 /** Each field as it is written. A delimiter or line end belongs to it behind a backslash, or between quotes in CSV. */
-export function writtenRows(text: string, copy: CopyFromStdin): readonly string[][] {
+export function writtenRows(
+  text: string,
+  copy: CopyFromStdin,
+  seeLineEnd: (end: string) => void = () => undefined,
+): readonly string[][] {
   const { format, delimiter, quote, escape: escaper } = copy
   const rows: string[][] = []
   let row: string[] = []
@@ -33,9 +37,12 @@ export function writtenRows(text: string, copy: CopyFromStdin): readonly string[
     else if (format === 'csv' && character === quote) isInside = !isInside
     else if (!isInside && (character === delimiter || character === '\n' || character === '\r')) {
       row.push(text.slice(start, at))
-      if (character === '\r' && next === '\n') at += 1
+      const end = character === '\r' && next === '\n' ? '\r\n' : character
+      at += end.length - 1
       start = at + 1
-      if (character !== delimiter) rows.push(row.splice(0))
+      if (character === delimiter) continue
+      seeLineEnd(end)
+      rows.push(row.splice(0))
     }
   }
   if (start < text.length || row.length > 0) {

@@ -73,6 +73,12 @@ export const COPY_IN_CASES: readonly CopyInCase[] = [
     copy: 'COPY t FROM STDIN',
     data: { text: '1\tone\r\n2\ttwo' },
   },
+  {
+    name: 'another line end between quotes',
+    table: TWO,
+    copy: 'COPY t FROM STDIN CSV',
+    data: { text: '1,"one\nmore"\r\n2,two\r\n' },
+  },
   { name: 'no row', table: TWO, copy: 'COPY t FROM STDIN', data: { text: '' } },
   {
     name: 'some columns, in another order',
@@ -178,6 +184,8 @@ export const WRONG_COPY_DATA: readonly CopyInCase[] = [
   ['a field too few', 'COPY t FROM STDIN', text('1\tone', '2')],
   ['a field too many', 'COPY t FROM STDIN', text('1\tone', '2\ttwo\t')],
   ['an open quote', 'COPY t FROM STDIN CSV', text('1,one', '2,"two')],
+  ['lines that end in two ways', 'COPY t FROM STDIN', text('1\tone\r', '2\ttwo')],
+  ['CSV lines that end in two ways', 'COPY t FROM STDIN CSV', text('1,one', '2,two\r')],
   ['binary data that is text', 'COPY t FROM STDIN BINARY', text('1\tone')],
   ['a binary row too short', 'COPY t FROM STDIN BINARY', binary(['00000001'])],
   ['an INTEGER of three bytes', 'COPY t FROM STDIN BINARY', binary(['000001', ''])],

@@ -4,9 +4,17 @@ import type { ColumnChoice, CopyFromStdin } from '../../../sql/copy-from-stdin.j
 import { writtenRows } from '../../../wire/client/copy-pieces.js'
 import { CopyDataError, fieldText } from './copy-data-error.js'
 
-/** `\.` ends the data where it stands unquoted on a line of its own. */
+/** `\.` ends the data where it stands unquoted on a line of its own. The first end of a line decides how all lines end. */
 function rowsBeforeEnd(data: string, copy: CopyFromStdin) {
-  const rows = writtenRows(data, copy)
+  let first: string | undefined
+  const rows = writtenRows(data, copy, (end) => {
+    first ??= end
+    if (end === first) return
+    const name = end === '\n' ? 'newline' : 'carriage return'
+    throw new CopyDataError(
+      `${copy.format === 'csv' ? 'unquoted' : 'literal'} ${name} found in data`,
+    )
+  })
   const end = rows.findIndex((row) => row.length === 1 && row[0] === '\\.')
   return end < 0 ? rows : rows.slice(0, end)
 }
@@ -50,20 +58,10 @@ function unquoted(written: string, { quote, escape: escaper }: CopyFromStdin): s
 
 /** Reads data in text format as PostgreSQL does, one character for each byte: `\303\244` is one letter in two. */
 export function textRows(data: string, copy: CopyFromStdin): Cell[][] {
-  checkLineEnds(data)
   const nullBytes = Buffer.from(copy.nullText).toString('latin1')
   return rowsBeforeEnd(data, copy).map((row) =>
     row.map((field) => (field === nullBytes ? null : fieldText(unescaped(field)))),
   )
-}
-
-/** The first end of a line decides how all lines end. An escaped one belongs to its field. */
-function checkLineEnds(data: string): void {
-  const found = data.match(/\\[\s\S]|\r\n|\r|\n/g) ?? []
-  const [, other] = new Set(found.filter((text) => !text.startsWith('\\')))
-  if (other === undefined) return
-  const name = other === '\n' ? 'newline' : 'carriage return'
-  throw new CopyDataError(`literal ${name} found in data`)
 }
 
 function unescaped(field: string): string {
