@@ -1,4 +1,5 @@
 import type { A_Const, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-query'
+import { closingBracket } from '../../../sql/brackets.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { namesIn } from './names.js'
 import { as, type Source } from './source.js'
@@ -8,6 +9,7 @@ import type { Types } from './types.js'
 export function editExpressions(source: Source, types: Types, tree: unknown = source.tree): void {
   if (typeof tree !== 'object' || tree === null) return
   for (const [name, value] of Object.entries(tree)) {
+    if (name === 'TypeCast' && dropsRegclass(source, value)) continue
     if (name === 'TypeCast') editCast(source, value)
     if (name === 'typeName' || name === 'TypeName')
       if (!Array.isArray(value)) types.edit(source, value)
@@ -19,14 +21,16 @@ export function editExpressions(source: Source, types: Types, tree: unknown = so
   }
 }
 
-function editCast(source: Source, { arg, typeName, location }: TypeCast): void {
+/** `nextval('s'::regclass)`: DuckDB takes the name as it is. */
+function dropsRegclass(source: Source, { typeName, location }: TypeCast): boolean {
+  const from = source.at(location)
+  if (namesIn(typeName?.names).at(-1) !== 'regclass' || source.word(from) !== '::') return false
+  source.replace({ from, to: source.nameEnd(from + 1) }, '')
+  return true
+}
+
+function editCast(source: Source, { arg, typeName }: TypeCast): void {
   const name = namesIn(typeName?.names).at(-1)
-  const at = source.at(location)
-  // `nextval('s'::regclass)`: DuckDB takes the name as it is.
-  if (name === 'regclass' && source.tokens[at]?.text === '::') {
-    source.replace({ from: at, to: source.nameEnd(at + 1) }, '')
-    return
-  }
   const constant = as('A_Const', arg)
   if (constant?.sval === undefined) return
   const from = source.at(constant.location)
@@ -36,6 +40,30 @@ function editCast(source: Source, { arg, typeName, location }: TypeCast): void {
     hasZone: name === 'timestamptz',
   })
   if (value) source.replace({ from, to: from + 1 }, value.text, value.side)
+}
+
+/** Bytes without a cast, as a log has the parameters of `SET photo = $1`. The caller has seen that bytes are meant. */
+export function editBytes(source: Source): void {
+  for (const [from, { kind, text }] of source.tokens.entries()) {
+    const isCast = source.word(from + 1) === '::' || source.word(from - 2) === 'CAST'
+    const bytes = kind === 'string' && !isCast ? literalFor(text.slice(1, -1), BYTES) : undefined
+    if (bytes) source.replace({ from, to: from + 1 }, bytes.text, bytes.side)
+  }
+}
+
+const BYTES = { isList: false, isBytes: true, hasZone: false }
+
+/** PostgreSQL gives `numeric` for an average or a part of a date. It is asked for the type that DuckDB gives. */
+export function editResults(source: Source, { targetList = [], distinctClause }: SelectStmt): void {
+  // Behind DISTINCT, ORDER BY has to repeat a result word for word.
+  for (const target of distinctClause ? [] : targetList) {
+    const call = as('FuncCall', as('ResTarget', target)?.val)
+    const [name, from] = [namesIn(call?.funcname).at(-1), source.at(call?.location)]
+    if (name === 'avg') source.insert(from, ' 1::float8 *', 'postgres')
+    if (name !== 'extract' && name !== 'date_part') continue
+    const type = /epoch|julian/i.test(JSON.stringify(call?.args?.[0])) ? 'float8' : 'int8'
+    source.insert(closingBracket(source.tokens, source.nameEnd(from)) + 1, `::${type}`, 'postgres')
+  }
 }
 
 /** To DuckDB, `B'101'` is a text that begins with a `b`. */

@@ -26,8 +26,10 @@ export interface Range {
   readonly to: number
 }
 
+type Side = 'both' | 'duckdb' | 'postgres'
+
 interface SidedEdit extends TextEdit {
-  readonly isForDuckDB: boolean
+  readonly side: Side
 }
 
 /** A statement as PostgreSQL's parser reads it, and the changes to its text. */
@@ -86,19 +88,19 @@ export class Source {
     return [open, ...commas].map((before, at) => ({ from: before + 1, to: commas[at] ?? close }))
   }
 
-  replace({ from, to }: Range, text: string, side: 'both' | 'duckdb' = 'both'): void {
+  replace({ from, to }: Range, text: string, side: Side = 'both'): void {
     const [before, first, last] = [from - 1, from, to - 1].map((at) => this.tokens[at])
     if (!first || !last || to <= from) return
     // What is taken out leaves no space behind it.
     const start = text === '' && before ? endOf(before) : first.start
-    this.edits.push({ start, end: endOf(last), text, isForDuckDB: side === 'duckdb' })
+    this.edits.push({ start, end: endOf(last), text, side })
   }
 
   /** Puts a text directly behind the token before this index. */
-  insert(at: number, text: string, side: 'both' | 'duckdb' = 'both'): void {
+  insert(at: number, text: string, side: Side = 'both'): void {
     const before = this.tokens[at - 1]
     const start = before ? endOf(before) : 0
-    this.edits.push({ start, end: start, text, isForDuckDB: side === 'duckdb' })
+    this.edits.push({ start, end: start, text, side })
   }
 
   /** The name that begins at a location, as it is written. */
@@ -124,11 +126,8 @@ export class Source {
       .toSorted((a, b) => a.end - b.end)
       .map((edit) => ({ ...edit, start: edit.start - start, end: edit.end - start }))
     const text = this.sql.slice(start, end)
-    const postgres = withEdits(
-      text,
-      inside.filter(({ isForDuckDB }) => !isForDuckDB),
-    )
-    return bothTexts(withEdits(text, inside), postgres)
+    const without = (other: Side) => inside.filter(({ side }) => side !== other)
+    return bothTexts(withEdits(text, without('postgres')), withEdits(text, without('duckdb')))
   }
 }
 

@@ -1,5 +1,6 @@
 import type { ColumnDef, CreateStmt, InsertStmt, Node, RangeVar } from 'libpg-query'
 import { closingBracket } from '../../../sql/brackets.js'
+import { identifierName } from '../../../sql/identifiers.js'
 import { createSequence, editColumn, isLeftOut, type Origin, type Sequence } from './columns.js'
 import { literalFor } from './expressions.js'
 import { namesIn } from './names.js'
@@ -64,6 +65,17 @@ export class Tables {
     return [...this.all.values()].find(({ indexes }) =>
       indexes.some((index) => index.name === name),
     )
+  }
+
+  /** Whether a statement names the type of bytes or such a column. In `INSERT ... VALUES` each value has its column. */
+  meansBytes({ tokens, tree }: Source): boolean {
+    if (!tokens.some(({ text }) => text.startsWith("'\\x"))) return false
+    if (as('SelectStmt', as('InsertStmt', tree)?.selectStmt)?.valuesLists) return false
+    const columns = [...this.all.values()].flatMap((table) => table.columns)
+    const names = ['bytea', ...columns.flatMap(({ name, isBytes }) => (isBytes ? [name] : []))]
+    const nameIn = (text: string) =>
+      text.startsWith('"') ? identifierName(text) : text.toLowerCase()
+    return tokens.some(({ text }) => names.includes(nameIn(text)))
   }
 
   /** `CREATE TABLE` with what DuckDB has of it, behind the sequences of its columns. */

@@ -5,7 +5,7 @@ import { splitStatements } from '../../../sql/split.js'
 import { isOnlyOfPostgres } from '../../../targets/containment/settings.js'
 import { Alterations, dropIndex, type Translation } from './alter.js'
 import { type Origin, sequenceOptions } from './columns.js'
-import { editExpressions } from './expressions.js'
+import { editBytes, editExpressions, editResults } from './expressions.js'
 import { formOf } from './form.js'
 import { namesIn, quoteNames } from './names.js'
 import { as, type BothTexts, has, type NodeOf, Source, type Tag } from './source.js'
@@ -16,15 +16,7 @@ type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Transl
 
 /** Statements that both have, with nothing that must be said in other words but expressions and types. */
 const SHARED: ReadonlySet<string> = new Set([
-  ...[
-    'UpdateStmt',
-    'DeleteStmt',
-    'MergeStmt',
-    'CopyStmt',
-    'ExplainStmt',
-    'ExecuteStmt',
-    'CallStmt',
-  ],
+  ...['UpdateStmt', 'DeleteStmt', 'MergeStmt', 'ExplainStmt', 'ExecuteStmt', 'CallStmt'],
   ...['CheckPointStmt', 'VacuumStmt', 'RenameStmt', 'LoadStmt', 'AlterObjectSchemaStmt'],
 ])
 
@@ -90,6 +82,7 @@ export class Translator {
     if (usesJsonb(source)) return ['only PostgreSQL has operators of jsonb']
     if (!this.origin.isByHand) quoteNames(source, this.origin.isPostgres)
     editExpressions(source, this.types)
+    if (!this.origin.isByHand && this.tables.meansBytes(source)) editBytes(source)
     if (rule) return rule(source, node)
     if (SHARED.has(tag)) return [source.written()]
     const words = /^(?:CREATE|ALTER|DROP) \w+|^\w+/i.exec(
@@ -106,14 +99,21 @@ export class Translator {
       this.tables.insert(source, node)
       return [source.written()]
     },
-    SelectStmt: (source, { targetList: [only, ...others] = [], fromClause }) => {
-      const name =
-        /^{"ResTarget":{"val":{"FuncCall":{"funcname":\[(?:{"String":{"sval":"pg_catalog"}},)?{"String":{"sval":"(\w+)"/
-      const called =
-        others.length === 0 && !fromClause && name.exec(JSON.stringify(only ?? {}))?.[1]
-      return called && /^(?:set_config|setval|pg_\w+)$/.test(called)
+    SelectStmt: (source, node) => {
+      const { targetList: [only, ...others] = [], fromClause } = node
+      if (!this.origin.isByHand) editResults(source, node)
+      // `SELECT setval(...)`, and `SELECT * FROM pg_restore_relation_stats(...)` as pg_dump 18 writes it.
+      const from = as('List', as('RangeFunction', fromClause?.[0])?.functions?.[0])?.items?.[0]
+      const call = as('FuncCall', fromClause ? from : as('ResTarget', only)?.val)
+      const called = others.length === 0 ? namesIn(call?.funcname).at(-1) : undefined
+      return called && /^(?:set_config|setval|pg_(?!timezone_names)\w+)$/.test(called)
         ? [`only PostgreSQL has ${called}()`]
         : [source.written()]
+    },
+    CopyStmt: (source, { options = [] }) => {
+      const names = options.map((one) => as('DefElem', one)?.defname?.toUpperCase() ?? '')
+      const other = names.find((name) => /^(?:ON_ERROR|DEFAULT)$/.test(name))
+      return [other ? `only PostgreSQL has COPY with ${other}` : source.written()]
     },
     TransactionStmt: transaction,
     VariableSetStmt: (source, node) => this.setting(source, node),

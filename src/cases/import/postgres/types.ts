@@ -9,6 +9,19 @@ import type { Range, Source } from './source.js'
 const SHARED: ReadonlySet<string> = new Set([
   ...['int2', 'int4', 'int8', 'float4', 'float8', 'bool', 'text', 'varchar', 'bpchar', 'char'],
   ...['bytea', 'uuid', 'json', 'date', 'time', 'timetz', 'timestamp', 'timestamptz', 'interval'],
+  // DuckDB's other names, which somebody may have written below a dump.
+  ...[
+    'datetime',
+    'string',
+    'long',
+    'short',
+    'int1',
+    'int16',
+    'int32',
+    'int64',
+    'int128',
+    'varbinary',
+  ],
   ...SCALAR_SPELLINGS.map((name) => name.toLowerCase()),
 ])
 /** Those that DuckDB has without a number of digits. */

@@ -19,6 +19,11 @@ function translated(origin: typeof OF_DUMP, ...statements: readonly string[]) {
 test.each([
   ["SET default_tablespace = ''", 'these settings'],
   ["SELECT pg_catalog.setval('public.s', 3, true)", 'setval()'],
+  [
+    "SELECT * FROM pg_catalog.pg_restore_relation_stats('relname', 't')",
+    'pg_restore_relation_stats()',
+  ],
+  ['COPY t FROM STDIN (ON_ERROR ignore, LOG_VERBOSITY verbose)', 'COPY with ON_ERROR'],
   ['ALTER TABLE public.t OWNER TO postgres', 'OWNER TO'],
   ['ALTER SEQUENCE public.s OWNED BY public.t.id', 'ALTER SEQUENCE'],
   ['GRANT SELECT ON TABLE public.t TO reader', 'GRANT'],
@@ -76,6 +81,14 @@ test('types, defaults and constraints are written as DuckDB has them', () => {
   `)
 })
 
+test('below a dump, types that were written by hand stay, and only changed ones are named', () => {
+  const translator = new Translator(OF_DUMP)
+  const sql = 'CREATE TABLE t (a int, b varchar(5), c bool, d timestamp, e datetime, f hugeint)'
+  expect(translator.translate(sql)).toEqual([{ sql }])
+  translator.translate("CREATE TABLE u (id int DEFAULT nextval('s'::regclass), ip inet)")
+  expect(translator.remarks()).toEqual(['types that DuckDB does not have: inet is text'])
+})
+
 test('values of arrays, bytes and bits are written for their columns, generated ones are left out', () => {
   const translator = new Translator(OF_DUMP)
   translator.translate(
@@ -89,6 +102,28 @@ test('values of arrays, bytes and bits are written for their columns, generated 
         "INSERT INTO public.t VALUES (ARRAY['1',NULL]::integer[], '\\x00ff', '101', DEFAULT)",
     },
   ])
+})
+
+test.each([
+  ["UPDATE t SET b = '\\x00ff'", { sql: "UPDATE t SET b = '\\x00\\xff'" }],
+  [
+    "INSERT INTO t (b) SELECT p::BYTEA FROM (VALUES ('\\x00ff'), ('\\x0102'::bytea)) AS v(p)",
+    {
+      sql: "INSERT INTO t (b) SELECT p::BYTEA FROM (VALUES ('\\x00\\xff'), ('\\x01\\x02'::bytea)) AS v(p)",
+    },
+  ],
+  ["UPDATE t SET a = '\\x00ff'", { sql: "UPDATE t SET a = '\\x00ff'" }],
+  [
+    'SELECT avg(n) OVER (), EXTRACT(month FROM d) AS m, round(avg(n), 2) FROM t',
+    {
+      postgres:
+        'SELECT 1::float8 * avg(n) OVER (), EXTRACT(month FROM d)::int8 AS m, round(avg(n), 2) FROM t',
+    },
+  ],
+])('in a log, %s means the same on both sides', (sql, texts) => {
+  const translator = new Translator({ ...OF_DUMP, isDump: false })
+  translator.translate('CREATE TABLE t (a text, b bytea, n int, d date)')
+  expect(translator.translate(sql)).toMatchObject([texts])
 })
 
 test('an array of any texts keeps its elements', () =>
