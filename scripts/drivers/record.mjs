@@ -17,7 +17,7 @@ const python = (client, name, packages) => ({
   run: `python/bin/python $HERE/${client}_client.py $URL`,
 })
 const node = (client, name, packages) => ({
-  install: `npm install --silent --no-save ${packages} && cp $HERE/${client}.mjs .`,
+  install: `npm install --silent --prefix . ${packages} && cp $HERE/${client}.mjs .`,
   version: `sed -n 's/^  "version": "\\(.*\\)".*/\\1/p' node_modules/${name}/package.json`,
   run: `node ${client}.mjs $URL`,
 })
@@ -167,7 +167,7 @@ const NOT_NEEDED = /\bto_regclass\b/
 const CLASSES = { 23505: 'constraint', 57014: 'interrupt' }
 /** DuckDB does not know them, or means something else by them. */
 const FOREIGN =
-  /^(?:set|show|reset|deallocate|discard|savepoint|release|declare|fetch|close)\b|\bpg_|\bcurrent_schema\b|\bisolation level\b|^$/i
+  /^(?:set|show|reset|deallocate|discard|savepoint|release|declare|fetch|close)\b|\bpg_|\b(?:current_schema|set_config)\b|\bisolation level\b|^$/i
 
 function statementOf({ later, ...one }) {
   const { delivery, params = [], parameters, results, formats, declared, fetch_rows: fetch } = one
@@ -215,7 +215,9 @@ function instead(sql, paramCount) {
       if (/^begin\b/i.test(each.trim())) return 'BEGIN'
       return one.test(each.trim()) ? `SELECT ${values}` : 'SET VARIABLE known = true'
     })
-  return all.length === 1 ? `${all[0]};` : `-- @batch\n${all.join(';\n')}\n-- @end`
+  return all.length < 2
+    ? `${all[0] ?? 'SET VARIABLE known = true'};`
+    : `-- @batch\n${all.join(';\n')}\n-- @end`
 }
 
 /** The types of the columns in which the clients put these values. */

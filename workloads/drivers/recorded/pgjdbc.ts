@@ -4,7 +4,7 @@ export const PGJDBC = String.raw`-- goldeneye case 1
 -- @driver pgjdbc 42.7.15 {"client_encoding":"UTF8","DateStyle":"ISO","TimeZone":"UTC"}
 -- @postgres SET application_name = 'PostgreSQL JDBC Driver'
 -- @compare rows=none because only PostgreSQL knows it
-SET VARIABLE greeted = true;
+SET VARIABLE known = true;
 -- @session lookup
 -- @delivery extended params=binary
 -- @params INTEGER '1'

@@ -1,7 +1,7 @@
 /** Written by scripts/drivers/record.mjs. */
 export const PSYCOPG = String.raw`-- goldeneye case 1
 -- @session connect
--- @driver psycopg 3.3.10 {}
+-- @driver psycopg 3.3.11 {}
 -- @session lookup
 -- @delivery extended params=binary
 -- @params SMALLINT '1'
