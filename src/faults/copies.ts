@@ -25,6 +25,9 @@ export const COPIES = {
         return { ...one, body: Buffer.from(plain, 'latin1') }
       }),
   ),
+  'copy-out-without-data': ofAnswers('COPY TO STDOUT is acknowledged and sends nothing', (answer) =>
+    answer.filter(({ type }) => !'Hdc'.includes(type)),
+  ),
   'copy-in-last-row-lost': ofCopiedRows(
     'COPY FROM STDIN does not store the last row',
     // The first line of a CSV may be no row.

@@ -49,6 +49,7 @@ const SHOWN: readonly (readonly [mutant: string, statements: readonly Statement[
   ['portal-page-repeats', [...TABLE, statement('SELECT a FROM t', PAGES)]],
   ['utf16-length', [statement("SELECT 'é' AS v")]],
   ['copy-out-unescaped', [statement("SELECT 'a' || chr(9) AS v", { delivery: 'copy' })]],
+  ['copy-out-without-data', [statement('SELECT 1 AS v', { delivery: 'copy' })]],
   [
     'copy-in-last-row-lost',
     [

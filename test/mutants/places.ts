@@ -63,6 +63,7 @@ export const PLACES: ReadonlyMap<string, Place> = new Map<string, Place>([
   ['backslash-n-as-null', { workload: 'drivers', index: 1 }],
   ['commented-begin-ignored', { workload: 'drivers', index: 0 }],
   ['temporary-tables-stay', { workload: 'drivers', index: 0 }],
+  ['copy-out-without-data', { workload: 'types', index: 0, steps: 10 }],
   ['copy-out-unescaped', { workload: 'types', index: 0, steps: 10 }],
   ['parameters-trimmed', { workload: 'types', index: 0, steps: 10 }],
   ['int8-parameter-reversed', { workload: 'types', index: 0, steps: 10 }],

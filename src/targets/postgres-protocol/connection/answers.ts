@@ -219,6 +219,9 @@ export class Answers {
     const { paging } = this
     if (!this.isRunning || (this.copy && !this.copy.rows)) throw notNow(frame)
     if (tag === undefined && this.result) throw notNow(frame)
+    const [head] = this.owed
+    if (head?.kind === 'query' && head.asRows && !this.copy)
+      this.flawed(frame, 'ends a COPY TO STDOUT that has not begun')
     this.push(this.outcomeOf(tag, frame))
     if (this.head === 'execute') this.owed.shift()
     return paging ? this.endPages() : undefined

@@ -279,6 +279,12 @@ const SHOWN: readonly Shown[] = [
     wrong: 'H d:"a\\tb\\\\\\n" c C:COPY 1 Z:I',
   },
   {
+    mutant: 'copy-out-without-data',
+    sent: [[query('copy (select 1) to stdout')]],
+    right: 'H d:"1\\n" c C:COPY 1 Z:I',
+    wrong: 'C:COPY 1 Z:I',
+  },
+  {
     mutant: 'copy-in-last-row-lost',
     sent: copied('', Buffer.from('1\ta\n2\tb\n')),
     right: 'T:2 D:1,a D:2,b C:SELECT 2 Z:I',
