@@ -76,11 +76,12 @@ function isSame(one: CaseDifference, other: CaseDifference): boolean {
 
 function blindTo(
   others: readonly CaseDifference[],
-  { oracle, mismatch }: CaseDifference,
+  sought: CaseDifference,
   trial: Trial,
   { investigation: { oracles } }: LookPlace,
 ): Isolated {
-  const blind = oracles.map((one) => maskedOracle(one, others, mismatch.stepIndex))
+  const { oracle, mismatch } = sought
+  const blind = oracles.map((one) => maskedOracle(one, others, sought))
   const same = blind.find(({ name }) => name === oracle.name) ?? oracle
   return { trial, oracle: same, mismatch, oracles: blind }
 }

@@ -2,24 +2,31 @@ import type { Evidence } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import { agree, type Mismatch, type Oracle, type Verdict } from '../../model/verdict.js'
 import type { CaseDifference } from '../differences.js'
-import { type DifferenceKey, differenceKeyOf } from '../identity/difference-key.js'
+import {
+  type DifferenceKey,
+  differenceKeyOf,
+  isOfAnyStatement,
+  symptomOf,
+} from '../identity/difference-key.js'
 import { rememberEvidence } from '../identity/seen-in.js'
 import { maskDifference } from './mask-difference.js'
 
 /**
- * An oracle that ignores known differences, while another mismatch after them is confirmed and reduced. Known
- * differences at the step of that mismatch are matched only by how the answers differ, because the statement becomes shorter.
+ * An oracle that ignores known differences, while another one after them is confirmed and reduced. Statements become shorter
+ * meanwhile, so those at its step, and those that the endpoint shows in any statement, are matched only by how the answers differ.
  */
 export function maskedOracle(
   oracle: Oracle,
   hits: readonly CaseDifference[],
-  stepIndex?: number,
+  sought: CaseDifference,
 ): Oracle {
   const own = hits.filter((hit) => hit.oracle.name === oracle.name)
   if (own.length === 0) return oracle
   const isSeen = (hit: CaseDifference, key: DifferenceKey): boolean => {
-    const isHere = hit.mismatch.stepIndex === stepIndex
-    if (isHere) return hit.key.kind === key.kind && hit.key.shows === key.shows
+    const symptom = symptomOf(hit.key)
+    const isHabit = isOfAnyStatement(hit.key) && symptom !== symptomOf(sought.key)
+    if (isHabit || hit.mismatch.stepIndex === sought.mismatch.stepIndex)
+      return symptom === symptomOf(key)
     return JSON.stringify(hit.key) === JSON.stringify(key)
   }
   const blindTo = (

@@ -225,8 +225,9 @@ test('each wrong value of one row can be looked into without the others', () => 
   const trial = { evidence, verdicts: [{ oracle: differential, verdict }] }
   const { all } = differencesIn(trial, duckdb, new KnownDifferences([]))
   expect(all).toHaveLength(columns.length)
-  const seen = all.map(({ key }, at) => {
-    const alone = maskedOracle(differential, all.slice(0, at), 0).judge(evidence, duckdb)
+  const seen = all.map((one, at) => {
+    const { key } = one
+    const alone = maskedOracle(differential, all.slice(0, at), one).judge(evidence, duckdb)
     const [found] = mismatchesIn(alone)
     return (
       found &&
