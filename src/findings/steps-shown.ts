@@ -1,3 +1,4 @@
+import { printDelivery } from '../cases/wire-form.js'
 import { describeOutcome } from '../judge/describe.js'
 import type { Evidence, StepRecord } from '../model/history.js'
 import type { Step } from '../model/plan.js'
@@ -10,7 +11,7 @@ export function stepsShown(evidence: Evidence) {
     ...(drivers.get(step.session) && { driver: drivers.get(step.session) }),
     text: stepText(step),
     ...(step.kind === 'statement' &&
-      step.statement.delivery !== 'simple' && { delivery: step.statement.delivery }),
+      step.statement.delivery !== 'simple' && { delivery: printDelivery(step.statement) }),
     reference: answer(evidence.reference.records[index]),
     subject: answer(evidence.subject.records[index]),
   }))

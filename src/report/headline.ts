@@ -1,5 +1,6 @@
 import { clip } from '../model/clip.js'
 import { statementKind } from '../sql/statement-kind.js'
+import { pgTypeOf } from '../types/sql-types.js'
 import type { EventMismatch, EventOf, EventStep } from './events.js'
 import { plural } from './numbers.js'
 import { visible } from './visible.js'
@@ -31,39 +32,45 @@ export function headlineOf(finding: Headlined): string {
 type Words = (finding: Headlined) => string | undefined
 
 const WORDS: Readonly<Record<string, Words>> = {
-  value: ({ mismatch: { summary }, sighting, shows = [] }) => {
+  value: (finding) => {
+    const { sighting, shows = [] } = finding
+    const { summary } = finding.mismatch
+    // A value that is only selected says more than its statement.
+    const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '') ? '' : atStatement(finding)
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}`
-    const said = how.replace(/^.* became no value$/, 'a text that is none')
-    const others = shows.flatMap((one) => one.split(': ').slice(0, -1))
-    return `a wrong value of type ${listed([...new Set([type, ...others])])} (${said}): ${summary}`
+    const types = listed([...new Set([type, ...typesIn(shows)])])
+    // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
+    const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
+    const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
+    if (text === undefined) return `a wrong value of type ${types} (${how})${where}: ${summary}`
+    return `clients misread values of type ${types}: ${right} is sent as ${text}${reads ?? ''}`
   },
-  'row-count': (finding) => {
-    const types = typesOf(finding)
-    const where = types.length > 1 ? ` with values of type ${listed(types)}` : ''
-    return `a query${where} returns the wrong number of rows: ${finding.mismatch.summary}`
-  },
-  'affected-rows': ({ mismatch: { summary } }) =>
-    `a change reports the wrong number of rows: ${summary}`,
-  order: ({ mismatch: { summary } }) => `the rows come in the wrong order: ${summary}`,
+  'row-count': (finding) =>
+    `the number of rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
+  'affected-rows': (finding) =>
+    `the number of changed rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
+  order: (finding) => `the rows come in the wrong order${during(finding)}`,
   'column-names': ({ mismatch: { summary } }) => `a column has the wrong name: ${summary}`,
   crash: (finding) => {
     const { summary, subject } = finding.mismatch
     // The connection may be there still, and the database behind it not.
     return subject.includes('(crash)')
       ? `${summary}: ${statementOf(finding)}`
-      : `the connection is closed ${during(finding)}`
+      : `the connection is closed${during(finding)}`
   },
-  hang: (finding) => `no answer comes ${during(finding)}`,
+  hang: (finding) => `no answer comes${during(finding)}`,
   outcome: (finding) => {
     const { mismatch } = finding
     const isRefused = mismatch.subject.startsWith('error ')
     if (isRefused)
-      return `an error comes ${during(finding)}: ${mismatch.subject.replace(/^error /, '')}`
+      return `an error comes${during(finding)}: ${mismatch.subject.replace(/^error /, '')}`
+    if (mismatch.reference.startsWith('error '))
+      return `no error comes${atStatement(finding)}, and right is ${mismatch.reference}`
     return `${mismatch.summary}: ${statementOf(finding)}`
   },
-  status: ({ mismatch: { summary } }) =>
-    `drivers are told the wrong state of the transaction: ${summary}`,
+  status: (finding) =>
+    `drivers are told the wrong state of the transaction${atStatement(finding)}: ${finding.mismatch.summary.replace('the transaction is', 'it is')}`,
   tag: (finding) => {
     const [said = '', kinds] = changesOf(finding)
     if (said === '') return undefined
@@ -80,6 +87,8 @@ const WORDS: Readonly<Record<string, Words>> = {
     const kind = statementKind(stepOf(finding)?.text ?? finding.statement ?? '')
     if (kind === 'COPY' && summary.includes("type 'Z'"))
       return 'COPY FROM STDIN loads nothing: the endpoint ends the command before a client can send its rows'
+    if (summary.includes('COPY TO STDOUT that has not begun'))
+      return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
     if (summary.includes("type '2'"))
       return 'after an error in a prepared statement, the endpoint goes on answering, and drivers lose track'
     return `drivers cannot read the answer to ${kind || 'a statement'}: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
@@ -92,14 +101,9 @@ function changesOf({ sighting, shows = [] }: Headlined): readonly [string, reado
   const pairs = [sighting?.shows ?? '', ...shows].map((one) => one.split(' became '))
   const said = pairs[0]?.[1]
   if (said === undefined) return ['', []]
-  return [OIDS[said] ?? withoutNumbers(said), [...new Set(pairs.map(([right = '']) => right))]]
-}
-
-/** The types that clients know best by their names. */
-const OIDS: Readonly<Record<string, string>> = {
-  'oid 25': 'text',
-  'oid 1043': 'varchar',
-  'oid 1700': 'numeric',
+  const type = pgTypeOf(Number(/^oid (\d+)$/.exec(said)?.[1]))
+  const name = type ? `${type.kind}${type.isArray ? '[]' : ''}` : withoutNumbers(said)
+  return [name, [...new Set(pairs.map(([right = '']) => right))]]
 }
 
 /** `INSERT n n` is `INSERT`. */
@@ -113,21 +117,32 @@ function listed(names: readonly string[]): string {
   return rest > 0 ? `${shown} and ${plural(rest, 'other')}` : shown
 }
 
+/** Where it happens, with a space before it; empty where nothing is known of the case. */
 function during(finding: Headlined): string {
   const { reference } = finding.mismatch
   const isError = reference.startsWith('error ')
-  if (isError) return 'in place of an error'
+  if (isError) return ' in place of an error'
   const types = typesOf(finding)
-  if (types.length > 1) return `at values of type ${listed(types)}`
+  if (types.length > 1) return ` at values of type ${listed(types)}`
+  return atStatement(finding)
+}
+
+function atStatement(finding: Headlined): string {
   const { delivery } = stepOf(finding) ?? {}
   const way = delivery === undefined ? '' : ` with the delivery ${delivery}`
-  return `at ${clip(statementOf(finding), STATEMENT_LENGTH_MAX)}${way}`
+  const text = (stepOf(finding)?.text ?? finding.statement)?.trim()
+  return text ? ` at ${clip(text, STATEMENT_LENGTH_MAX)}${way}` : ''
 }
 
 /** The types that the finding is about, where other findings have the same cause. */
 function typesOf({ sighting, shows = [] }: Headlined): readonly string[] {
-  const others = shows.flatMap((one) => one.split(': ').slice(0, -1))
+  const others = /\bFROM\b/.test(sighting?.skeleton ?? '') ? [] : typesIn(shows)
   return others.length === 0 ? [] : [...new Set([...(sighting?.types ?? []), ...others])]
+}
+
+/** `DATE` of `DATE: rounded`. */
+function typesIn(shows: readonly string[]): readonly string[] {
+  return shows.flatMap((one) => one.split(': ').slice(0, -1))
 }
 
 function stepOf({ mismatch, steps = [] }: Headlined): EventStep | undefined {

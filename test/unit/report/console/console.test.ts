@@ -133,7 +133,7 @@ describe('the final summary', () => {
             ▶ a  SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0  [2 rows | </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>]
           replay     npx goldeneye replay reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'
 
-      ✗ GE-deadbeef  row-count mismatch · a query returns the wrong number of rows: 5000 rows, and 4998 rows
+      ✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows
           typed-mutations #2100  the end, in the state that is left  confirmed 5/5
           reference  duckdb 1.5.6
               i INTEGER
@@ -214,7 +214,7 @@ describe('the live console', () => {
         "✗ GE-7f3a9c21  type mismatch · sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2)  typed-mutations #1817  confirmed 5/5",
         "! target died: duckdb, killed by SIGKILL while it ran SELECT 1",
         "✗ GE-00c0ffee  value mismatch · a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>  typed-mutations #2001  flaky 3/5",
-        "✗ GE-deadbeef  row-count mismatch · a query returns the wrong number of rows: 5000 rows, and 4998 rows  typed-mutations #2100  confirmed 5/5",
+        "✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows  typed-mutations #2100  confirmed 5/5",
       ]
     `)
   })
