@@ -1,5 +1,5 @@
 import { gravityOf } from '../model/gravity.js'
-import { statementsOf } from '../model/plan.js'
+import { type Plan, statementsOf } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
 import { featuresOfCase } from './identity/case-features.js'
@@ -8,6 +8,7 @@ import {
   type DifferenceKey,
   formOf,
   isOfAnyStatement,
+  isOfOneValue,
   symptomOf,
 } from './identity/difference-key.js'
 import type { Finding } from './investigate/investigate.js'
@@ -22,34 +23,32 @@ const SAME_IN_A_ROW = 3
 /** What is known of a finding, also from the log of another process. */
 type FoundCase = Pick<Finding, 'id' | 'status' | 'case'> & { readonly reduction?: unknown }
 
-interface FoundCause {
-  readonly id: string
-  readonly key: DifferenceKey
-  readonly features: ReadonlySet<string>
-}
+/** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
+type Look = string | undefined | false
 
-/** What a run has found so far, so that each cause is looked into and reported once. */
+type Features = ReadonlySet<string>
+
+const NOTHING: Features = new Set()
+
+/**
+ * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
+ * same thing: it explains a difference that has this look, in statements that have these features.
+ */
 export class Causes {
-  /** By the form or the symptom of a difference: the id of the finding that explains it. */
-  private readonly byLook = new Map<string, string>()
-  /** By the kind of a difference: the id of the finding that explains all of them. */
-  private readonly byKind = new Map<MismatchKind, string>()
+  private readonly rules = new Map<string, { readonly id: string; readonly needs: Features }[]>()
   private readonly inARow = new Map<string, { readonly id: string; readonly times: number }>()
-  private readonly all: FoundCause[] = []
 
-  /** The id of the finding that explains a difference; undefined where nobody knows. */
-  explaining({ key, mismatch, evidence }: CaseDifference): string | undefined {
-    const looks = [formOf(key), symptomOf(key), alwaysOf(key)]
-    const found =
-      this.byKind.get(key.kind) ??
-      looks.flatMap((look) => (look && this.byLook.get(look)) || []).at(0)
-    if (found !== undefined || !isUnanswered(mismatch)) return found
-    // To ask again whether it answers takes long, or ends the server.
-    const { stepIndex = -1 } = mismatch
-    const steps = evidence.plan.steps.slice(stepIndex, stepIndex + 1)
-    const records = evidence.reference.records.slice(stepIndex, stepIndex + 1)
-    const features = featuresOfCase({ ...evidence.plan, steps }, records)
-    return this.all.find((one) => isPartOf(one, { key, features }))?.id
+  /** The id of the finding that explains a difference as it was seen; undefined where nobody knows. */
+  explaining({ key, mismatch: { stepIndex = -1 }, evidence }: CaseDifference): string | undefined {
+    const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
+    const plan = { ...evidence.plan, steps: only(evidence.plan.steps) }
+    const features = () => withTypesAnywhere(featuresOfCase(plan, only(evidence.reference.records)))
+    const found = this.find([key.kind, formOf(key), ...symptomsOf(key)], features)
+    if (found !== undefined) return found
+    // A statement that only selects a value is as small as it can be, and says how far the cause reaches.
+    const id = this.find([valueFault(plan, key)], features)
+    if (id !== undefined) this.explainByFeatures(id, plan, key)
+    return id
   }
 
   /**
@@ -57,98 +56,143 @@ export class Causes {
    * cause, which is its own where no earlier finding has the same.
    */
   add(finding: FoundCase, first: DifferenceKey, smallest: DifferenceKey): string {
+    const { plan } = finding.case
     const id = this.causeOf(finding, smallest)
-    for (const key of [first, smallest]) this.byLook.set(formOf(key), id)
-    if (isOfAnyStatement(smallest) || isOfAnyValue(finding, smallest))
-      this.byLook.set(symptomOf(smallest), id)
-    const always = smallest.uses?.length ? undefined : alwaysOf(smallest)
-    if (always !== undefined) this.byLook.set(always, id)
-    const value = unsentValue(finding, smallest)
-    if (value === undefined) this.count(first, id)
-    else this.byLook.set(value, id)
+    const isOfAnyValue = smallest.kind === 'value' && selectsValue(plan, smallest)
+    const ofValue = valueFault(plan, smallest)
+    this.explain(id, [
+      finding.id,
+      formOf(first),
+      formOf(smallest),
+      (isOfAnyStatement(smallest) || isOfAnyValue) && symptomOf(smallest),
+      !smallest.uses?.length && alwaysOf(smallest),
+      ofValue,
+      ownVerbOf(smallest),
+      !ofValue && this.count(first, id) >= SAME_IN_A_ROW && symptomOf(first),
+    ])
+    if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest)
     return id
   }
 
   /** What was seen and cannot be run again explains all that looks like it. */
   addSeen(id: string, key: DifferenceKey): void {
-    this.byLook.set(symptomOf(key), id)
+    this.explain(id, [symptomOf(key)])
   }
 
   /** For a kind of difference that is not compared any more once this finding is known. */
   addKind(kind: MismatchKind, id: string): void {
-    this.byKind.set(kind, id)
+    this.explain(id, [kind])
   }
 
+  /** A smallest case has nothing by chance, so one that has all features of an earlier one has its cause. */
   private causeOf(finding: FoundCase, key: DifferenceKey): string {
-    const alike = this.byLook.get(symptomOf(key)) ?? this.byLook.get(alwaysOf(key) ?? '')
-    if (alike !== undefined) return alike
-    // What comes and goes or needs several clients is not reduced, and shows in another statement each time.
     const { plan } = finding.case
-    const isFleeting = !finding.reduction && (finding.status === 'flaky' || plan.clients)
+    const features = isFleeting(finding) ? new Set(['fleeting']) : featuresOfCase(plan)
     // Where the statement does not matter, what it has in common with an earlier one does not either.
-    if (isOfAnyStatement(key) && !isFleeting) return finding.id
-    const features = isFleeting ? new Set(['fleeting']) : featuresOfCase(plan)
-    const before = this.all.find((one) => isPartOf(one, { key, features }))
-    if (before) return before.id
-    const id = this.byLook.get(unsentValue(finding, key) ?? '') ?? finding.id
-    this.all.push({ id, key, features })
+    const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
+    const id =
+      this.find([finding.id, ...symptomsOf(key)], () => withTypesAnywhere(features)) ??
+      this.find([family, valueFault(plan, key), ownVerbOf(key)], () => features) ??
+      finding.id
+    if (features.size > 0) this.explain(id, [family], features)
     return id
   }
 
-  private count(key: DifferenceKey, id: string): void {
+  /**
+   * Lets a smallest case explain larger statements at sight. That of one statement shows what a wrong answer needs; with several,
+   * the last may only read what an earlier one has spoilt. To ask again for an answer that never comes takes long, or ends the server.
+   */
+  private explainByFeatures(id: string, plan: Plan, key: DifferenceKey): void {
+    const needs = withTypesAnywhere(featuresOfCase(plan))
+    const silence = !isOfAnyStatement(key) && needs.size > 0 && silenceOf(key)
+    const isTelling = plan.steps.length === 1 && [...needs].some((one) => !EVERYWHERE.test(one))
+    this.explain(id, [silence, isTelling && symptomOf(key)], needs)
+  }
+
+  private explain(id: string, looks: readonly Look[], needs = NOTHING): void {
+    for (const look of looks)
+      if (look) this.rules.set(look, [...(this.rules.get(look) ?? []), { id, needs }])
+  }
+
+  /** `features` is only called where a rule needs some, because that reads the statements. */
+  private find(looks: readonly Look[], features: () => Features): string | undefined {
+    const rules = looks.flatMap((look) => (look && this.rules.get(look)) || [])
+    const there = rules.some(({ needs }) => needs.size > 0) ? features() : NOTHING
+    return rules.find(({ needs }) => [...needs].every((one) => there.has(one)))?.id
+  }
+
+  private count(key: DifferenceKey, id: string): number {
     const symptom = symptomOf(key)
     const last = this.inARow.get(symptom)
     const times = last?.id === id ? last.times + 1 : 1
     this.inARow.set(symptom, { id, times })
-    if (times >= SAME_IN_A_ROW) this.byLook.set(symptom, id)
+    return times
   }
 }
 
+/** Most generated queries have these. */
+const EVERYWHERE = /^(?:type:(?:INTEGER|VARCHAR)|WHERE|function:range)$/
+
+/** What comes and goes or needs several clients is not reduced, and shows in another statement each time. */
+function isFleeting({ reduction, status, case: { plan } }: FoundCase): boolean {
+  return !reduction && (status === 'flaky' || plan.clients !== undefined)
+}
+
+/** How it looks in any statement. A value that is wrong by itself is wrong inside of a list, too. */
+function symptomsOf(key: DifferenceKey): readonly Look[] {
+  const alone = { ...key, shows: key.shows.replace(/(?: in [A-Z]+)+:/, ':') }
+  return [symptomOf(key), symptomOf(alone), alwaysOf(key), silenceOf(key)]
+}
+
 /** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not. */
-function alwaysOf(key: DifferenceKey): string | undefined {
+function alwaysOf(key: DifferenceKey): Look {
   return constantFault(key)?.replace(/ n$/, '')
 }
 
-/** Whether selecting a value is enough to see it wrong. Then it is wrong wherever it is sent. */
-function isOfAnyValue(finding: FoundCase, key: DifferenceKey): boolean {
-  return key.kind === 'value' && selectedValue(finding, key) !== undefined
-}
-
-/** A server has one way to fail at values that it cannot send, whatever their types: no answer, no row, or an error of its own. */
-function unsentValue(finding: FoundCase, key: DifferenceKey): string | undefined {
-  const isOwnError = key.shows === 'error other where rows was right'
-  const isUnsent = isUnanswered({ mismatch: key.kind }) || key.kind === 'row-count' || isOwnError
-  const selected = isUnsent ? selectedValue(finding, key) : undefined
-  return selected && JSON.stringify([key.kind, key.shows, selected.delivery])
-}
-
-/** The only statement of a case, where it selects one value. */
-function selectedValue({ case: { plan } }: FoundCase, { uses = [] }: DifferenceKey) {
-  const [only, ...more] = statementsOf(plan)
-  const isAlone = more.length === 0 && uses.length === 0
-  return isAlone && only && !/\bFROM\b/i.test(only.sql) ? only : undefined
-}
-
-/**
- * Whether a case has everything that an earlier, smaller one needs to show its fault. That one is reduced, so nothing in it is
- * there by chance.
- */
-function isPartOf(one: FoundCause, other: Omit<FoundCause, 'id'>): boolean {
-  const isAlike =
-    one.key.kind === other.key.kind || (isOfContents(one.key) && isOfContents(other.key))
-  const [needed, there] = [one, other].map(({ features }) =>
-    isUnanswered({ mismatch: other.key.kind }) ? withTypesAnywhere(features) : features,
-  ) as [ReadonlySet<string>, ReadonlySet<string>]
-  return isAlike && needed.size > 0 && [...needed].every((name) => there.has(name))
+function silenceOf({ kind }: DifferenceKey): Look {
+  return isUnanswered({ mismatch: kind }) && `no answer: ${kind}`
 }
 
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in whether a constraint is violated. */
-function isOfContents({ kind, shows }: DifferenceKey): boolean {
-  return gravityOf(kind) <= gravityOf('value') || shows.includes('error constraint')
+function familyOf({ kind, shows }: DifferenceKey): Look {
+  const isOfContents = gravityOf(kind) <= gravityOf('value') || shows.includes('error constraint')
+  return `family: ${isOfContents ? 'contents' : kind}`
 }
 
-/** A value that ends a session does so wherever it comes from: a cast, a parameter, or a column. */
-function withTypesAnywhere(features: ReadonlySet<string>): ReadonlySet<string> {
+/**
+ * For a statement that only selects a value. A server has one way to fail at values that it cannot send, whatever their types: no
+ * answer, no row, or an error of its own; it may have another for prepared statements, and for COPY. And where it takes a type for
+ * another one, and not for text, it both describes and writes all its values as that one.
+ */
+function valueFault(plan: Plan, key: DifferenceKey): Look {
+  if (!selectsValue(plan, key)) return undefined
+  const { kind, shows, types } = key
+  const way = statementsOf(plan)[0]?.delivery.replace(/prepared|pipeline/, 'extended')
+  if (silenceOf(key) || kind === 'row-count' || OWN_ERROR.test(shows))
+    return `unsent: ${kind} ${way}`
+  const isUnreadable = kind === 'value' && shows.endsWith('became no value')
+  const isMistaken = kind === 'type' && !/ oid (?:25|1043)$/.test(shows)
+  const type = types
+    .join()
+    .replace(/\(.*\)/s, '')
+    .replace(/\[.*/, '[]')
+  return (isUnreadable || isMistaken) && `type: ${type}`
+}
+
+const OWN_ERROR = /^error (?:other|internal|not-implemented) where rows was right$/
+
+/** A statement such as EXECUTE or DESCRIBE has code of its own in a server, whatever follows its first word. */
+function ownVerbOf(key: DifferenceKey): Look {
+  const verb = /^(?:EXECUTE|DEALLOCATE|DESCRIBE|SHOW|SUMMARIZE|EXPLAIN|CALL)\b/i.exec(key.skeleton)
+  return verb !== null && `${verb[0].toUpperCase()} ${symptomOf(key)}`
+}
+
+function selectsValue(plan: Plan, key: DifferenceKey): boolean {
+  return statementsOf(plan).length === 1 && isOfOneValue(key)
+}
+
+/** A value that the server cannot send is the same wherever it comes from: a cast, a parameter, or a column. */
+function withTypesAnywhere(features: Features): Features {
   return new Set(
     [...features].map((name) => name.replace(/^(?:cast|column|parameter|result):/, 'type:')),
   )

@@ -3,13 +3,14 @@ import { clipLine } from '../model/clip.js'
 import type { Evidence } from '../model/history.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
+import { waysOf } from '../report/findings.js'
 import type { Sides } from '../trial/trial.js'
 import { type KnownOccurrence, knownMatched } from './accepted/known-events.js'
 import type { CaseDifference } from './differences.js'
 import { findingEvents } from './finding-events.js'
 import type { FindingsRecord, SeenDifference } from './findings.js'
 import { answersId } from './identity/answers-id.js'
-import { isOfAnyStatement } from './identity/difference-key.js'
+import { isOfAnyStatement, isOfOneValue } from './identity/difference-key.js'
 import type { Finding } from './investigate/investigate.js'
 import { lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
@@ -82,8 +83,9 @@ export class FindingsLog implements FindingsRecord {
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
-    if (this.isFirst(`${id} ${key.shows} ${answers}`, from))
-      this.emit({ type: 'finding-seen', id, workload, index, shows: key.shows, answers })
+    const shows = isOfOneValue(key) && !isOfAnyStatement(key) ? waysOf(key) : key.shows
+    if (this.isFirst(`${id} ${shows} ${answers}`, from))
+      this.emit({ type: 'finding-seen', id, workload, index, shows, answers })
   }
 
   nothing(because: string, { workload, index }: CaseId): void {

@@ -80,7 +80,7 @@ export function groupFindings(events: readonly RunEvent[]) {
 }
 
 /** How a finding shows, with its types where they are not in there: `DATE: unknown timeout where rows was right`. */
-function waysOf({ shows, types }: NonNullable<FindingSummary['sighting']>): string {
+export function waysOf({ shows, types }: { shows: string; types: readonly string[] }): string {
   return shows.includes(': ') || types.length === 0 ? shows : `${types.join(', ')}: ${shows}`
 }
 

@@ -14,7 +14,7 @@ const DIGITS = 12
 /**
  * Names a statement together with the answers of both sides, or the difference of an end state. With the same seed it is the same
  * in every run, as long as the endpoint neither mends the difference nor adds another one to this statement. Undefined where a
- * statement was not answered, because then nothing is known about it.
+ * statement was not sent, because then nothing is known about it.
  */
 export function answersId(evidence: Evidence, mismatch: Mismatch): string | undefined {
   const { plan, reference, subject, concurrent } = evidence
@@ -27,14 +27,14 @@ export function answersId(evidence: Evidence, mismatch: Mismatch): string | unde
   }
   const step = plan.steps[stepIndex]
   const records = [reference.records[stepIndex], subject.records[stepIndex]]
-  const isAnswered = records.every((one) => one?.outcomes.every(isAnswer))
-  if (step?.kind !== 'statement' || !isAnswered) return undefined
+  if (step?.kind !== 'statement' || !records.every((one) => one?.outcomes.every(wasSent)))
+    return undefined
   const { sql, params, delivery, wire } = step.statement
   return named([sql, params, delivery, wire, ...records.map((one) => one && said(one, plan))])
 }
 
-function isAnswer({ kind }: Outcome): boolean {
-  return kind !== 'unknown'
+function wasSent(outcome: Outcome): boolean {
+  return outcome.kind !== 'unknown' || outcome.isSent !== false
 }
 
 /** Without the order of rows, which may change from run to run, and without names that goldeneye made. */
@@ -42,6 +42,7 @@ function said({ outcomes, status }: StepRecord, plan: Plan): unknown {
   const answers = outcomes.map((outcome) => {
     if (outcome.kind === 'rows')
       return { ...outcome, rows: outcome.rows.map((row) => JSON.stringify(row)).sort() }
+    if (outcome.kind === 'unknown') return outcome.reason
     if (outcome.kind !== 'error') return outcome
     const { errorClass, sqlstate, message } = outcome
     return { errorClass, sqlstate, message: messageTemplate(message, plan) }

@@ -53,7 +53,11 @@ test('an end state has the same name on a node with another port', () => {
   expect(stateOn('127.0.0.1:4001', '1 | b')).not.toBe(seen)
 })
 
-test('a statement without an answer has no name', () => {
-  const none: Outcome = { kind: 'unknown', reason: 'timeout', detail: '' }
-  expect(idOf(rows('1'), none)).toBeUndefined()
+test('a statement without an answer is named by what happened, and one that was not sent has no name', () => {
+  const none: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'after 2 s' }
+  const seen = idOf(rows('1'), none)
+  expect(seen).toMatch(/^[0-9a-f]{12}$/)
+  expect(idOf(rows('1'), { ...none, detail: 'after 30 s' })).toBe(seen)
+  expect(idOf(rows('1'), { ...none, reason: 'connection-lost' })).not.toBe(seen)
+  expect(idOf(rows('1'), { ...none, isSent: false })).toBeUndefined()
 })
