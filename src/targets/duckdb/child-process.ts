@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { homedir } from 'node:os'
 import type { Outcome } from '../../model/outcome.js'
 import { Channel } from '../processes/channel.js'
-import { programFile } from '../processes/package-folder.js'
+import { packageArguments, programFile } from '../processes/package-folder.js'
 import { THREAD_POOL_SIZE, WAKING_FD } from './idle-threads.js'
 import type {
   DuckDBProcessAnswer,
@@ -43,7 +43,7 @@ export class DuckDBChild {
 
   private constructor({ module, environment }: InstanceSettings) {
     this.process = fork(programFile('src/targets/duckdb/child.ts'), [], {
-      execArgv: module === undefined ? [] : [...requiring(module)],
+      execArgv: [...packageArguments(), ...(module === undefined ? [] : requiring(module))],
       // In a process group of its own: Ctrl-C reaches only the parent, which ends this process after it has flushed.
       detached: true,
       env: {

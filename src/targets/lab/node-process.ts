@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { libraryEnvironment } from '../duckdb/other-versions.js'
 import { Channel } from '../processes/channel.js'
-import { programFile } from '../processes/package-folder.js'
+import { packageArguments, programFile } from '../processes/package-folder.js'
 import type { NodeCalls, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
 import type { Snapshot } from './snapshot.js'
@@ -102,7 +102,7 @@ export class NodeProcess {
 
 function forkNode({ library, directory }: NodeStart): ChildProcess {
   return fork(programFile('src/targets/lab/node-main.ts'), [], {
-    execArgv: [],
+    execArgv: packageArguments(),
     // In a process group of its own, so that Ctrl-C reaches only the supervisor. The node ends with the supervisor.
     detached: true,
     env: {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 
 /** The folder with goldeneye's package.json. Works from the sources and from dist/; undefined where there is none. */
 export function packageFolder(): string | undefined {
@@ -21,4 +22,12 @@ function isPackage(file: string): boolean {
 /** The compiled file of one of goldeneye's own programs. Tests compile it before they begin, if a source is newer. */
 export function programFile(source: string): string {
   return join(packageFolder() ?? '.', 'dist', source.replace(/\.ts$/, '.js'))
+}
+
+/** Arguments for Node with which such a program finds its packages without our environment: Yarn keeps them in archives. */
+export function packageArguments(): string[] {
+  if (process.versions.pnp === undefined) return []
+  const hooks = createRequire(import.meta.url).resolve('pnpapi')
+  const loader = pathToFileURL(join(dirname(hooks), '.pnp.loader.mjs')).href
+  return ['--require', hooks, '--no-warnings', '--experimental-loader', loader]
 }
