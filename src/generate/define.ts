@@ -4,8 +4,13 @@ import type { Workload } from '../model/workload.js'
 
 const NAME = /^[a-z][a-z0-9-]*$/
 
+type Usual = 'summary' | 'requires' | 'features'
+
 /** Checks what TypeScript cannot: a name that suits command lines and files, and no feature twice. */
-export function defineWorkload(workload: Workload): Workload {
+export function defineWorkload(
+  given: Omit<Workload, Usual> & Partial<Pick<Workload, Usual>>,
+): Workload {
+  const workload = { summary: '', requires: [], features: [], ...given }
   assert(NAME.test(workload.name), `workload name "${workload.name}" must match ${NAME}`)
   assert(Array.isArray(workload.features), `workload ${workload.name} has no list of features`)
   assert(
