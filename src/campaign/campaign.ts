@@ -21,9 +21,11 @@ import { type CutShort, isCutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import { mismatchOf, type Sides, type Trial, withMismatchesOf } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
+import { type endsAsIn, withoutHiddenState } from './as-in-baseline.js'
 import { canaryCaught } from './canary.js'
 import { type CaseRun, mustRunAlone, runAtOnce } from './cases-at-once.js'
 import { type CaseStatementCounts, caseFinished, countStatements } from './events/case-events.js'
+import { hashesOf } from './events/hashes.js'
 import { lossIncidents } from './events/indeterminate-events.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import type { Learned } from './guidance/learned.js'
@@ -56,6 +58,8 @@ export interface CampaignSettings extends Investigation {
   readonly questions?: readonly Plan[]
   /** Accepted differences, which are no findings. Without this, every difference is one. */
   readonly known?: KnownDifferences
+  /** Where the baseline is an earlier run. */
+  readonly endsAsBefore?: ReturnType<typeof endsAsIn>
   /** What the subject refuses, learned while cases run and left out of them. Without it, a refusal is a finding. */
   readonly refusals?: Refusals
   readonly learned?: Learned
@@ -312,14 +316,20 @@ class Campaign {
     const startedMs = this.options.nowMs()
     const part = ran?.part ?? (await trials.run(plan))
     const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
-    this.report(planned, run, await this.judge(id, part))
+    this.report(planned, run, await this.judge(planned, part))
   }
 
   /** Puts the differences of a case into the queue, also those that are hidden behind others. */
-  private async judge(id: CaseId, first: SupportedTrial): Promise<JudgedCase> {
+  private async judge({ id, plan }: PlannedCase, first: SupportedTrial): Promise<JudgedCase> {
+    const { profile } = this.sides
+    const isAsBefore = this.options.endsAsBefore?.(
+      hashesOf(first.trial.evidence, { plan, profile }),
+    )
+    const consider = ({ trial }: SupportedTrial) =>
+      this.findings.consider(isAsBefore ? withoutHiddenState(trial) : trial, id)
     const parts = [first]
     const done: CaseStatementCounts[] = []
-    let seen = await this.findings.consider(first.trial, id)
+    let seen = await consider(first)
     let { trial } = seen
     const startedMs = this.options.nowMs()
     const mayGoOn = () =>
@@ -332,7 +342,7 @@ class Campaign {
       done.push(countStatements(seen.trial.evidence, rest.done))
       const part = await this.trials.run(rest.plan)
       parts.push(part)
-      seen = await this.findings.consider(part.trial, id)
+      seen = await consider(part)
       trial = withMismatchesOf(trial, seen.trial)
     }
     return { trial, parts, done }

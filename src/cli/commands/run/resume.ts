@@ -55,7 +55,9 @@ export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest
     if (other !== undefined && withoutPassword(other) !== before)
       throw contradiction(name, withoutPassword(other), before)
   }
-  const request = runRequest({ ...had, ...now, resumed })
+  // A folder of runs as the baseline would now mean this run itself.
+  const earlier = typeof started.config.baseline === 'string' && { baseline: had.baseline }
+  const request = runRequest({ ...had, ...now, ...earlier, resumed })
   refuseOtherCases(started, request)
   const { durationMs } = request.search
   const leftMs = durationMs && Math.max(0, durationMs - summary.elapsedMs)

@@ -1,6 +1,7 @@
-import { writeFileSync } from 'node:fs'
+import { realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { endsAsIn } from '../../../campaign/as-in-baseline.js'
 import { type CampaignEnd, runCampaign } from '../../../campaign/campaign.js'
 import { Learned } from '../../../campaign/guidance/learned.js'
 import { weighing } from '../../../campaign/guidance/weights.js'
@@ -8,12 +9,15 @@ import { tellLateReports } from '../../../campaign/late-reports.js'
 import { Refusals } from '../../../campaign/refusals/refusals.js'
 import { supportsOf } from '../../../campaign/requirements.js'
 import { additions } from '../../../config/find-config.js'
-import type { SideSpecs } from '../../../config/settings.js'
+import { earlierRun, type SideSpecs } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
 import { questionPlans } from '../../../probe/questions.js'
 import { stoppedBy } from '../../../report/conclusion.js'
+import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventBody } from '../../../report/events.js'
+import { readEvents } from '../../../report/read-events.js'
+import { shownPath } from '../../../report/render.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { profileAsFile } from '../../../targets/profile/as-file.js'
 import { generic } from '../../../targets/profile/generic.js'
@@ -72,6 +76,9 @@ export async function run(given: GivenFlags): Promise<number> {
   checkRestart(flags, specs)
   reportersOf(flags) // Refuses an unknown reporter before anything is started.
   const known = await readKnownFolder(flags, config.knownDifferences)
+  const named = earlierRun(flags)
+  // Not `latest`, which is this run in a moment.
+  const earlier = named && shownPath(realpathSync(named))
   const interrupt = new Interrupt()
   const limit = new TimeLimit(
     interrupt.signal,
@@ -92,7 +99,7 @@ export async function run(given: GivenFlags): Promise<number> {
     settings: {
       reference: specs.reference,
       subject: specs.subject,
-      baseline: specs.baseline ?? flags.baseline,
+      baseline: specs.baseline ?? earlier,
       ...search,
       guidance: flags.guidance,
       seed: search.seed.toString(),
@@ -118,7 +125,7 @@ export async function run(given: GivenFlags): Promise<number> {
   let record: RunRecord | undefined
   try {
     record = opening.record(opened.sides)
-    const parts = { ...request, ...sides, known, record, interrupt, limit, opening }
+    const parts = { ...request, ...sides, known, earlier, record, interrupt, limit, opening }
     const end = await campaign(parts)
     await tellLateReports(opened.sides.subject, record.emit)
     return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
@@ -149,6 +156,8 @@ type Parts = RunRequest &
   LakeRunSides & {
     readonly record: RunRecord
     readonly known: KnownFolder
+    /** The folder of the run that is the baseline. */
+    readonly earlier: string | undefined
     readonly interrupt: Interrupt
     readonly limit: TimeLimit
     readonly opening: Opening
@@ -156,7 +165,7 @@ type Parts = RunRequest &
 
 async function campaign(parts: Parts): Promise<CampaignEnd> {
   const { opened, withoutClient, specs, record, search, workloads, oracles } = parts
-  const { known, guidance, interrupt, limit, opening } = parts
+  const { known, earlier, guidance, interrupt, limit, opening } = parts
   const learned = guidance && new Learned(guidance)
   const { sides } = opened
   const asking = (one: Sides) => learned?.asking(one) ?? one
@@ -179,6 +188,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
         search.workers === undefined ? undefined : (await opened.lanes(search.workers)).map(asking),
       learned,
       known: startKnown(known, opened, { oracles: judges, emit }),
+      endsAsBefore: earlier ? endsAsIn(readEvents(join(earlier, EVENTS_FILE))) : undefined,
       context: {
         supports: supportsOf(sides.profile).has,
         maxSteps: STEPS_MAX,
