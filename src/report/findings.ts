@@ -48,6 +48,14 @@ export function withCause(findings: readonly FindingSummary[]): readonly Finding
   return findings.filter(({ id, cause }) => causes.has(cause ?? id))
 }
 
+/** The ids of the findings that this one explains. */
+export function alsoShownAs(
+  { id }: FindingSummary,
+  all: readonly FindingSummary[],
+): readonly string[] {
+  return all.filter(({ cause }) => cause === id).map((one) => one.id)
+}
+
 /** Joins the events of each finding by its provisional name, then groups findings with the same fingerprint. */
 export function groupFindings(events: readonly RunEvent[]) {
   const stories = storiesOf(events)

@@ -28,13 +28,15 @@ export function changesSince(before: GateRecord, after: GateRecord): GateChanges
 function changesOf(was: GateGroup, now: GateGroup): GateChanges {
   const [old, recent] = [was, now].map(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const runs = { old: old ?? [], recent: recent ?? [] }
-  const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.map(({ id }) => id)))
+  const idsBefore = new Set(runs.old.flatMap(({ findings }) => findings.flatMap(idsOf)))
   const refusedBefore = new Set(runs.old.flatMap(({ refused }) => refused.map(withoutNumbers)))
   const isRed = was.exitCode === 0 && now.exitCode !== 0
   const worse = [
     ...(isRed ? [`it agreed before, and now: ${verdictText(now.exitCode)}`] : []),
     ...runs.recent.flatMap(({ findings }) =>
-      findings.filter(({ id }) => !idsBefore.has(id)).map(({ id, title }) => `${id}  ${title}`),
+      findings
+        .filter((one) => !idsOf(one).some((id) => idsBefore.has(id)))
+        .map(({ id, title }) => `${id}  ${title}`),
     ),
     ...runs.recent.flatMap(({ refused }) =>
       refused
@@ -46,6 +48,10 @@ function changesOf(was: GateGroup, now: GateGroup): GateChanges {
   const other = otherHashes(runs.old, runs.recent)
   const named = (text: string) => visible(`${now.name}: ${text}`)
   return { worse: worse.map(named), other: other.map(named) }
+}
+
+function idsOf({ id, alsoAs = [] }: GateRun['findings'][number]): readonly string[] {
+  return [id, ...alsoAs]
 }
 
 /** Counts and durations differ each time. */
@@ -80,6 +86,11 @@ function fewerStatements(old: readonly GateRun[], recent: readonly GateRun[]): r
 
 function otherHashes(old: readonly GateRun[], recent: readonly GateRun[]): readonly string[] {
   const pairs = sameCases(old, recent)
+  if (
+    pairs.length === 0 &&
+    [old, recent].every((runs) => runs.some(({ cases }) => cases.length > 0))
+  )
+    return ['no case is the same as before, so no answers were compared']
   const differing = (what: string, isOther: (pair: CasePair) => boolean) => {
     const names = pairs.filter(isOther).map(([{ name }]) => name)
     if (names.length === 0) return []

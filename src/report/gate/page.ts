@@ -36,7 +36,7 @@ export function gatePage(gate: GateRecord, exitCode: number, since?: Since): str
 ${fact('reference', seen(sides('reference').join(', ')))}${fact('subject', seen(sides('subject').join(', ')))}
 ${images}${fact('took', formatDuration(gate.elapsedMs))}</dl>
 ${since && sinceSection(since)}
-${section('Groups', card(groupTable(gate)))}
+${section('Groups', card(html`${groupTable(gate)}<p class="soft small">${LEGEND}</p>`))}
 ${gate.groups.map(groupSection)}`,
   })
 }
@@ -49,7 +49,11 @@ function sinceSection({ file, worse, other }: Since): HtmlFragment {
   return html`${lists}`
 }
 
-const NUMBERS = ['cases', 'statements', 'executed on both', 'faults', 'findings']
+const LEGEND = `The subject is the server under test, and the reference says what is right. A group agrees if the subject did nothing wrong in
+what was executed on both; the rest was not tested. A finding is one thing that it does wrong. Injected faults are nodes and connections
+that were broken on purpose, and the canary is a wrong answer that is put in to prove that it would be noticed.`
+
+const NUMBERS = ['cases', 'statements', 'executed on both', 'injected faults', 'findings']
 
 function groupTable({ groups }: GateRecord): Html {
   const rows = groups.map((group) => {
@@ -96,14 +100,17 @@ function runPart(run: GateRun): Html {
     ({ id, title }) =>
       html`<li id="${id}"><a href="${folder}/index.html#${id}">${id}</a> ${seen(title)}</li>`,
   )
+  const hashOr = (hash: string, isThere: (one: GateRun['cases'][number]) => unknown) =>
+    run.cases.some(isThere) ? hash : 'none'
+  const answers = hashOr(hashes.answers, (one) => one.answers)
   const nodes =
     unequalNodes.length === 0
-      ? hashes.states
+      ? hashOr(hashes.states, ({ states }) => states.length)
       : `different on the nodes after ${unequalNodes.join(', ')}`
   return html`${links.length > 0 && html`<h4>Findings</h4><ul>${links}</ul>`}
 <h4>Hashes: with this seed, the next release has the same ones unless its answers change</h4>
 <dl class="facts">${fact('seed', html`<code>${run.seed}</code>`)}${fact('plans', html`<code>${hashes.plans}</code>`)}
-${fact('answers', html`<code>${hashes.answers}</code>`)}${fact('final states', html`<code>${nodes}</code>`)}</dl>
-${open.length > 0 && html`<h4>Not decided</h4>${list(open)}`}
+${fact('answers', html`<code>${answers}</code>`)}${fact('final states', html`<code>${nodes}</code>`)}</dl>
+${open.length > 0 && html`<h4>Not decided, or not counted</h4>${list(open)}`}
 ${refused.length > 0 && details(`${plural(refused.length, 'reason')} why something was left out`, list(refused))}`
 }

@@ -6,6 +6,7 @@ import { UsageError } from '../../model/errors.js'
 import { sum } from '../case-tables.js'
 import { EVENTS_FILE } from '../event-log.js'
 import { factsSchema, type RunEvent } from '../events.js'
+import { alsoShownAs, elsewhereText, isCounted } from '../findings.js'
 import { readEvents } from '../read-events.js'
 import { remarksOf } from '../remarks.js'
 import { of, summarize } from '../summary.js'
@@ -34,7 +35,10 @@ const runSchema = z.object({
   executedOnBoth: count,
   clientStatements: count,
   faults: count,
-  findings: z.array(z.object({ id: z.string(), title: z.string() })).readonly(),
+  /** Those that count. `alsoAs`: the others with its cause, of which another may give it its name next time. */
+  findings: z
+    .array(z.object({ id: z.string(), title: z.string(), alsoAs: texts.optional() }))
+    .readonly(),
   /** What the endpoint refuses, and cases and oracles that could not be used. */
   refused: texts,
   /** What else nobody knows: lost targets, mismatches that were not followed up, accepted differences. */
@@ -109,6 +113,10 @@ export function gateRun(folder: string, name: string) {
   const leftOut = summary.incidents.flatMap(({ detail }) =>
     /\b(?:left|leaves) out\b/.test(detail) ? [detail] : [],
   )
+  const elsewhere = findings.flatMap((one) => {
+    const why = one.cause === undefined && elsewhereText(one)
+    return why ? `${one.id}: ${titleOf(one)} (${why})` : []
+  })
   const run: GateRun = {
     folder: name,
     seed: started.seed,
@@ -116,9 +124,11 @@ export function gateRun(folder: string, name: string) {
     subject,
     ...totals,
     faults: sum(summary.faults, ({ faults }) => faults.filter((one) => !one.because).length),
-    findings: findings.map((one) => ({ id: one.id, title: titleOf(one) })),
+    findings: findings
+      .filter(isCounted)
+      .map((one) => ({ id: one.id, title: titleOf(one), alsoAs: alsoShownAs(one, findings) })),
     refused: [...leftOut, ...linesOf(REFUSED)],
-    open: linesOf(OPEN),
+    open: [...linesOf(OPEN), ...elsewhere],
     hashes: {
       plans: digestOf(cases, ({ plan }) => plan),
       answers: digestOf(cases, ({ answers }) => answers),

@@ -1,15 +1,15 @@
 import type { PastRun } from './past-run.js'
 
 /** What a run says about a finding. `unsaid`: it could not have shown it. */
-export type Sight = 'seen' | 'flaky' | 'unseen' | 'unsaid'
+export type Sight = 'seen' | 'flaky' | 'accepted' | 'unseen' | 'unsaid'
 
 /**
  * What became of a finding. Only a run with the seed of one that showed it proves that it is gone: others have other cases.
  */
-type Trend = 'new' | 'flaky' | 'old' | 'not seen' | 'gone'
+type Trend = 'new' | 'flaky' | 'old' | 'accepted' | 'not seen' | 'gone'
 
 /** In the order in which somebody wants to read them. */
-export const TRENDS: readonly Trend[] = ['new', 'flaky', 'old', 'not seen', 'gone']
+export const TRENDS: readonly Trend[] = ['new', 'flaky', 'old', 'accepted', 'not seen', 'gone']
 
 export type FindingTrend = ReturnType<typeof trendOf>
 
@@ -22,14 +22,22 @@ export function trendsIn(runs: readonly PastRun[]): readonly FindingTrend[] {
 }
 
 function trendOf({ id, title }: { id: string; title: string }, runs: readonly PastRun[]) {
-  const showing = runs.filter((run) => run.findings.some((one) => one.id === id))
-  const workloads = showing.flatMap((run) =>
-    run.findings.flatMap((one) => (one.id === id ? one.workloads : [])),
+  const foundIn = (run: PastRun) =>
+    run.findings.find((one) => one.id === id || one.alsoAs.includes(id))
+  const cases = runs.flatMap((run) =>
+    (foundIn(run)?.seen ?? []).map((one) => ({ ...one, seed: run.seed })),
   )
   const sights = runs.map((run): Sight => {
-    const finding = run.findings.find((one) => one.id === id)
+    const finding = foundIn(run)
     if (finding) return finding.isFlaky ? 'flaky' : 'seen'
-    return run.isWhole && workloads.some((name) => run.workloads.has(name)) ? 'unseen' : 'unsaid'
+    if (run.accepted.includes(id)) return 'accepted'
+    // With the same seed, a shorter run may have ended before all cases that show it.
+    const own = cases.filter(({ seed }) => seed === run.seed)
+    const couldShow =
+      own.length > 0
+        ? own.some(({ workload, index }) => index < (run.workloads.get(workload) ?? 0))
+        : cases.some(({ workload }) => run.workloads.has(workload))
+    return run.isWhole && couldShow ? 'unseen' : 'unsaid'
   })
   const said = runs.flatMap(({ seed }, at) => {
     const sight = sights[at] ?? 'unsaid'
@@ -46,6 +54,7 @@ interface Said {
 
 function trendIn(said: readonly Said[]): Trend {
   const last = said.at(-1)
+  if (last?.sight === 'accepted') return 'accepted'
   const alike = said.filter(({ seed }) => seed === last?.seed)
   const begins = alike.filter(({ isSeen }, at) => isSeen && !alike[at - 1]?.isSeen)
   if (said.some(({ sight }) => sight === 'flaky') || begins.length > 1) return 'flaky'

@@ -56,11 +56,13 @@ ${card(runTable(runs.toReversed()))}`
 const SIGNS: Readonly<Record<Sight, readonly [sign: string, tone: TextColour]>> = {
   seen: ['✗', 'fail'],
   flaky: ['~', 'info'],
+  accepted: ['?', 'soft'],
   unseen: ['=', 'ok'],
   unsaid: ['·', 'soft'],
 }
 
-const LEGEND = '✗ seen, ~ comes and goes, = not seen, · the run could not show it'
+const LEGEND =
+  '✗ seen, ~ comes and goes, ? seen and accepted, = not seen, · the run could not show it'
 
 function findingMatrix(trends: readonly FindingTrend[], drawn: readonly PastRun[]): Html {
   const rows = trends.map(({ id, title, trend, sights }) => {

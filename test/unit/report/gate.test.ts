@@ -54,9 +54,19 @@ test('what became worse is named, and other answers are only told', () => {
   expect(gateSentence(now)).toBe('0 of 1 group agree; answers: findings')
 })
 
-test('a case with another plan is not compared', () => {
+test('a case with another plan is not compared, and that is said', () => {
   const cases = [{ ...CASE, plan: 'q', executedOnBoth: 1, answers: 'b' }]
-  expect(changesSince(gateOf({}), gateOf({ cases }))).toEqual({ worse: [], other: [] })
+  expect(changesSince(gateOf({}), gateOf({ cases }))).toEqual({
+    worse: [],
+    other: ['answers: no case is the same as before, so no answers were compared'],
+  })
+})
+
+test('a cause under the name of another of its findings is not worse', () => {
+  const named = (id: string, ...alsoAs: string[]) =>
+    gateOf({ findings: [{ id, title: 'crash', alsoAs }] }, 1)
+  expect(changesSince(named('a', 'b'), named('b', 'c')).worse).toEqual([])
+  expect(changesSince(named('a', 'b'), named('c')).worse).toEqual(['answers: c  crash'])
 })
 
 test.each([

@@ -7,13 +7,15 @@ import { syntheticRun } from './synthetic-run.js'
 
 const past = pastRun(summarize(syntheticRun()), 'a-run/index.html')
 
-/** Runs that show a finding (x), see it come and go (~), do not show it (-), or have lost their endpoint (?). */
+/** Runs that show a finding (x), see it come and go (~), accept it (a), do not show it (-), or have lost their endpoint (?). */
 function runsThat(sights: string, seed = '42'): readonly PastRun[] {
   const [finding] = past.findings
   if (!finding) throw new Error('the run has no findings')
   return [...sights].map((sight, at) => ({
     ...past,
     seed: seed === 'each its own' ? `${at}` : seed,
+    accepted: sight === 'a' ? [finding.id] : [],
+    workloads: new Map(finding.seen.map(({ workload, index }) => [workload, index + 1])),
     isWhole: sight !== '?',
     findings: sight === 'x' || sight === '~' ? [{ ...finding, isFlaky: sight === '~' }] : [],
   }))
@@ -26,6 +28,8 @@ test.each([
   ['xx-', '42', 'gone'],
   ['xx-?', '42', 'gone'],
   ['xx?', '42', 'old'],
+  ['xa', '42', 'accepted'],
+  ['xa-', '42', 'gone'],
   ['x-x', '42', 'flaky'],
   ['~-', '42', 'flaky'],
   ['xx-', 'each its own', 'not seen'],
@@ -37,7 +41,7 @@ test.each([
 test('a run without its workload says nothing about a finding', () => {
   const [first, last] = runsThat('x-')
   if (!first || !last) throw new Error('there are two runs')
-  const [only] = trendsIn([first, { ...last, workloads: new Set(['queries']) }])
+  const [only] = trendsIn([first, { ...last, workloads: new Map([['queries', 30]]) }])
   expect(only).toMatchObject({ trend: 'old', sights: ['seen', 'unsaid'] })
 })
 
@@ -46,4 +50,25 @@ test('subjects are compared with themselves only', () => {
   if (!first || !last) throw new Error('there are two runs')
   expect(historyText([first, last])).toBe('findings: 1 gone in 2 runs')
   expect(historyText([first, { ...last, subject: 'other' }])).toBe('findings: 1 old in 2 runs')
+})
+
+test('a finding is not gone where a shorter run has ended before its case', () => {
+  const [first, last] = runsThat('x-')
+  const [finding] = first?.findings ?? []
+  if (!first || !last || !finding) throw new Error('there are two runs')
+  const late = { ...first, findings: [{ ...finding, seen: [{ workload: 'queries', index: 7 }] }] }
+  const after = (cases: number) =>
+    trendsIn([late, { ...last, workloads: new Map([['queries', cases]]) }])
+  expect([after(7), after(8)].map(([one]) => one?.trend)).toEqual(['old', 'gone'])
+})
+
+test('a cause under the name of another of its findings is neither new nor gone', () => {
+  const [run] = runsThat('x')
+  const [finding] = run?.findings ?? []
+  if (!run || !finding) throw new Error('the run has a finding')
+  const named = (id: string, other: string) => ({
+    ...run,
+    findings: [{ ...finding, id, alsoAs: [other] }],
+  })
+  expect(historyText([named('a', 'b'), named('b', 'a')])).toBe('findings: 2 old in 2 runs')
 })

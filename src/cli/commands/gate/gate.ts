@@ -132,7 +132,7 @@ function againText(words: readonly string[], given: readonly string[]): string {
   const flags = flagsOf(words)
   const more = given.filter((_, at) => {
     const flag = given[at - (at % 2)] ?? ''
-    return flags.has(flag) && !words.includes(flag)
+    return flags.has(flag) && !words.some((word) => word.split('=')[0] === flag)
   })
   const typed = ['npx goldeneye', ...[...words, ...more].map(shellWord)].join(' ')
   return createMasker([])(typed)
