@@ -8,7 +8,7 @@ inputs:
     description: The last release as a target, or the reports of an earlier run. What they show, too, does not fail the job
     default: ""
   command:
-    description: The command and its flags
+    description: The command and its flags, as in a shell
     default: run --seed 1 --cases 26
   artifact:
     description: The name under which the reports are kept. Each job of a matrix needs its own
@@ -18,7 +18,7 @@ runs:
   steps:
     - name: Install goldeneye
       shell: bash
-      run: test -e "$GITHUB_ACTION_PATH/dist/src/cli/main.js" || npm ci --prefix "$GITHUB_ACTION_PATH"
+      run: test -e "$GITHUB_ACTION_PATH/dist/src/cli/main.js" || npm ci --include=dev --prefix "$GITHUB_ACTION_PATH"
     - name: Run goldeneye
       shell: bash
       env:
@@ -26,10 +26,12 @@ runs:
         GOLDENEYE_SUBJECT: ${{ inputs.subject }}
         GOLDENEYE_BASELINE: ${{ inputs.baseline }}
         GOLDENEYE_WAIT: 60s
-      run: node "$GITHUB_ACTION_PATH/dist/src/cli/main.js" $COMMAND
+      run: eval 'node "$GITHUB_ACTION_PATH/dist/src/cli/main.js"' "$COMMAND"
     - name: Keep the reports
       if: always()
       uses: actions/upload-artifact@v4
       with:
         name: ${{ inputs.artifact }}
-        path: reports/2*
+        path: |
+          reports/2*
+          reports/gate.*

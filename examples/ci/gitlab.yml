@@ -9,7 +9,7 @@ goldeneye:
   script:
     - test ! -e package-lock.json || npm ci
     - test -e node_modules/.bin/goldeneye || npm install --no-save "$GOLDENEYE_PACKAGE"
-    - npx goldeneye $GOLDENEYE_COMMAND
+    - eval "npx goldeneye $GOLDENEYE_COMMAND"
   artifacts:
     when: always
     paths:

@@ -1,4 +1,5 @@
 # One run on eight machines. Set the URL, then: kubectl create -f search.yaml; when all pods have ended: kubectl create -f merge.yaml
+# A search that is over only repeats its result: for the next one, change /reports/search in both files.
 apiVersion: batch/v1
 kind: Job
 metadata:

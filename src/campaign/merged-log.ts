@@ -8,7 +8,8 @@ import { caseKey, type Shard } from './schedule.js'
 /** What all logs of one run must have in common: without that, they have other cases. */
 const IN_COMMON = {
   seed: ({ seed }) => seed,
-  workloads: ({ workloads }) => workloads.join(', '),
+  'version of goldeneye': ({ tool }) => tool,
+  'list of workloads': ({ workloads }) => workloads.join(', '),
   'number of cases': ({ budget }) => budget.cases,
   'number of shards': ({ config }) => shardOf(config)?.of,
 } satisfies Record<string, (started: EventOf<'run-started'>) => unknown>

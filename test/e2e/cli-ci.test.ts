@@ -2,8 +2,9 @@ import { execFile } from 'node:child_process'
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { runsIn } from '../../src/report/runs.js'
 import { MAIN } from './built.js'
-import { type Ended, environment, goldeneye, newPlace, type Place } from './cli.js'
+import { type Ended, environment, goldeneye, newPlace, type Place, start } from './cli.js'
 
 const ROOT = join(import.meta.dirname, '../..')
 
@@ -40,7 +41,7 @@ test(
         GITHUB_ACTIONS: 'true',
         GITHUB_ACTION_PATH: ROOT,
         GITHUB_STEP_SUMMARY: join(place.folder, page),
-        COMMAND: 'run types --seed 1 --cases 1',
+        COMMAND: "run types --seed 1 --cases 1 --name 'two words'",
         GOLDENEYE_SUBJECT: subject,
         GOLDENEYE_BASELINE: baseline,
       })
@@ -65,6 +66,8 @@ test(
 
     const known = await act('reports', 'known.md')
     expect([known.code, known.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
+    const history = await goldeneye(place, ['report', 'history'])
+    expect(history.stdout).toContain('findings: 1 accepted in 4 runs')
     const none = await goldeneye(place, ['run', '--last-failed'])
     expect([none.code, none.stdout]).toEqual([0, expect.stringMatching(/^nothing to run: /)])
   },
@@ -72,15 +75,82 @@ test(
 
 test("the GitLab template's own script, and the files that its job keeps", TIMEOUT, async () => {
   const place = newPlace()
-  writeFileSync(join(place.folder, 'session.sql'), 'SELECT 1 AS one;\n')
+  writeFileSync(join(place.folder, 'a session.sql'), 'SELECT 1 AS one;\n')
   mkdirSync(join(place.folder, 'node_modules/.bin'), { recursive: true })
   symlinkSync(MAIN, join(place.folder, 'node_modules/.bin/goldeneye'))
   const script = linesOf('examples/ci/gitlab.yml', /^ {4}- (\w.* .*)$/gm)
   const kept = linesOf('examples/ci/gitlab.yml', /^ +(?:junit|codequality): (.+)$/gm)
   expect([script.length, kept.length]).toEqual([3, 2])
   const ran = await job(place, [...script, `ls ${kept.join(' ')}`], {
-    GOLDENEYE_COMMAND: 'replay session.sql',
+    GOLDENEYE_COMMAND: "replay 'a session.sql'",
     GOLDENEYE_SUBJECT: 'duckdb',
   })
   expect([ran.code, ran.stderr]).toEqual([0, expect.not.stringContaining('rror')])
+})
+
+/** One fault shows in an answer and, behind that, in the state: as the text of the view. */
+const CONFIG = `
+import { defineWorkload, newScript, planFrom, send, story } from '${ROOT}/dist/src/index.js'
+const act = (script) => {
+  send(script, 'a', 'SELECT * FROM (VALUES (NULL), (0)) ORDER BY 1')
+  send(script, 'a', 'CREATE VIEW v AS SELECT 0 AS c ORDER BY 1')
+}
+const plan = () =>
+  story({
+    begin: () => newScript([{ name: 'a', node: 'leader' }]),
+    intents: [{ weight: 1, act }],
+    length: { min: 1, max: 1 },
+    full: () => false,
+    end: planFrom,
+  })
+export default {
+  subject: 'lab:mutant=nulls-order-swapped,nodes=1',
+  workloads: [defineWorkload({ name: 'ordered', plan })],
+}
+`
+
+function placeWithConfig(): Place {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
+  return place
+}
+
+/** A process keeps the workloads of a config file. */
+const alone = (place: Place, args: readonly string[]) => start(place, args).ended
+
+const RUN = ['run', '--config', 'goldeneye.config.mjs', '--seed', '1', '--cases', '1']
+
+test(
+  'a run is green with the same run as its baseline, also for what a finding hid there',
+  TIMEOUT,
+  async () => {
+    const place = placeWithConfig()
+    expect((await alone(place, RUN)).code).toBe(1)
+    const again = await alone(place, [...RUN, '--baseline', 'reports'])
+    expect([again.code, again.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
+  },
+)
+
+test('a run that goes on is not its own baseline', TIMEOUT, async () => {
+  const place = placeWithConfig()
+  expect((await alone(place, [...RUN, '--subject', 'duckdb'])).code).toBe(0)
+  const command = [...RUN, '--baseline', 'reports']
+  expect((await alone(place, command)).code).toBe(1)
+  const log = join(runsIn(join(place.folder, 'reports')).at(-1) ?? '', 'events.ndjson')
+  // As if it were killed right behind its finding.
+  writeFileSync(log, readFileSync(log, 'utf8').replace(/(?<="finding-closed".*\n)[\s\S]*/, ''))
+  const resumed = await alone(place, [...command, '--resume'])
+  expect([resumed.code, resumed.stdout]).toEqual([
+    1,
+    expect.not.stringContaining('known difference'),
+  ])
+})
+
+test.each(['merge', 'history'])('report %s refuses a file', async (verb) => {
+  const { code, stderr } = await goldeneye(placeWithConfig(), [
+    'report',
+    verb,
+    'goldeneye.config.mjs',
+  ])
+  expect([code, stderr]).toEqual([2, expect.stringContaining('there are no runs')])
 })

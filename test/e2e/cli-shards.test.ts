@@ -39,6 +39,7 @@ function argumentsIn(manifest: string, { folder }: Place, index = 0): readonly s
   return [...words.matchAll(/"(.*?)"/g)].map(([, word = '']) =>
     word
       .replace('$(JOB_COMPLETION_INDEX)', `${index}`)
+      .replace('$(JOB_NAME)', 'tonight')
       .replace(/^\/reports/, join(folder, 'reports')),
   )
 }
@@ -75,4 +76,14 @@ test('the jobs of examples/kubernetes find what one run finds, though a machine 
   const one = await start(place, ['run', '--out', 'one'], env).ended
   expect([merged.code, one.code]).toEqual([1, 1])
   expect(shown(lastRun(place, 'reports'))).toEqual(shown(lastRun(place, 'one')))
+})
+
+test('the job of every night finds a fault, and only repeats its result when it is started again', async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
+  const env = { ...ENVIRONMENT, GOLDENEYE_CONFIG: 'goldeneye.config.mjs' }
+  const night = () => start(place, argumentsIn('nightly.yaml', place), env).ended
+  expect([(await night()).code, (await night()).code]).toEqual([1, 1])
+  expect(runsIn(join(place.folder, 'reports/tonight'))).toHaveLength(1)
+  expect(lastRun(place, 'reports').totals.cases).toBe(16)
 })
