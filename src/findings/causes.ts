@@ -38,13 +38,19 @@ export class Causes {
   private readonly rules = new Map<string, { readonly id: string; readonly needs: Features }[]>()
   private readonly inARow = new Map<string, { readonly id: string; readonly times: number }>()
 
-  /** The id of the finding that explains a difference as it was seen; undefined where nobody knows. */
-  explaining({ key, mismatch: { stepIndex = -1 }, evidence }: CaseDifference): string | undefined {
+  /**
+   * The id of the finding that explains a difference as it was seen; undefined where nobody knows. With `isNarrow`, a cause does
+   * not reach to other types and tags than it was seen with.
+   */
+  explaining(difference: CaseDifference, isNarrow = false): string | undefined {
+    const { key, evidence } = difference
+    const { stepIndex = -1 } = difference.mismatch
     const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
     const plan = { ...evidence.plan, steps: only(evidence.plan.steps) }
     const features = () => withTypesAnywhere(featuresOfCase(plan, only(evidence.reference.records)))
-    const found = this.find([key.kind, formOf(key), ...symptomsOf(key)], features)
-    if (found !== undefined) return found
+    const symptoms = isNarrow ? [symptomOf(key), silenceOf(key)] : symptomsOf(key)
+    const found = this.find([key.kind, formOf(key), ...symptoms], features)
+    if (found !== undefined || isNarrow) return found
     // A statement that only selects a value is as small as it can be, and says how far the cause reaches.
     const id = this.find([valueFault(plan, key)], features)
     if (id !== undefined) this.explainByFeatures(id, plan, key)

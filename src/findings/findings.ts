@@ -82,7 +82,7 @@ export class Findings {
   readonly settings: TrialSettings
   private readonly queue = new Queue()
   private readonly causes = new Causes()
-  /** Causes of findings that do not count. They explain no finding that does. */
+  /** Causes of findings that do not count. They explain little: where one of them reaches further now, a change has done that. */
   private readonly elsewhere = new Causes()
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
@@ -212,7 +212,7 @@ export class Findings {
   }
 
   private explaining(difference: CaseDifference): string | undefined {
-    return this.causes.explaining(difference) ?? this.elsewhere.explaining(difference)
+    return this.causes.explaining(difference) ?? this.elsewhere.explaining(difference, true)
   }
 
   private add(waiting: WaitingDifference): void {

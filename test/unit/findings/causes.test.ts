@@ -73,3 +73,14 @@ test('a fault that looks like an earlier one only in its smallest case has the s
   })
   expect(ids).toEqual(['GE-INTEGER', 'GE-INTEGER'])
 })
+
+test('another type that is never answered is new beside a baseline, and else has the same cause', () => {
+  const causes = new Causes()
+  const first = hang("SELECT 'x'::TIME", 'TIME')
+  const { plan } = first.evidence
+  const finding = { id: 'GE-1', status: 'confirmed', case: { header: {}, plan } } as Finding
+  causes.add(finding, first.key, first.key)
+  const other = hang("SELECT 'x'::UUID", 'UUID')
+  expect(causes.explaining(other, true)).toBeUndefined()
+  expect(causes.explaining(other)).toBe('GE-1')
+})
