@@ -64,6 +64,10 @@ if (program.kind === 'missing' || 'missing' in extensions) {
         'T',
       ])
       expect(await say(a, 'SELECT x FROM t')).toMatchObject([{ kind: 'error' }, 'T'])
+      expect(await say(b, 'INSERT INTO t VALUES (3); SELEC')).toMatchObject([
+        { kind: 'error' },
+        'I',
+      ])
       await a.close()
       expect(await say(b, 'FROM t')).toEqual([[['1']], 'I'])
       await target.clean(scope)

@@ -1,6 +1,7 @@
 import { isSuccess, type Outcome, type Reply, type Unknown } from '../../model/outcome.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits, Session } from '../../model/target.js'
+import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { withLiterals } from '../../sql/parameters.js'
 import { splitStatements } from '../../sql/split.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'
@@ -20,6 +21,7 @@ export interface QuackSessionHost {
   /** Why there is no connection, where there is none. */
   readonly refusal: string | undefined
   readonly containment: Containment
+  readonly reader: StatementReader
   readonly checkpoints: Checkpoints
   readonly onClose: () => Promise<void>
 }
@@ -67,9 +69,13 @@ export class QuackSession implements Session {
     await this.host.onClose()
   }
 
-  private async sendEach(sql: string, { wire }: Statement): Promise<readonly Outcome[]> {
+  private async sendEach(sql: string, { wire, delivery }: Statement): Promise<readonly Outcome[]> {
     const outcomes: Outcome[] = []
-    for (const { text } of splitStatements(sql)) {
+    const texts = splitStatements(sql).map(({ text }) => text)
+    // The server parses a whole text before it executes any of it, so nothing may run before a syntax error.
+    const isBroken = (text: string) => this.host.reader.read(text).facts === undefined
+    const isWhole = delivery !== 'pipeline' && texts.length > 1 && texts.some(isBroken)
+    for (const text of isWhole ? [sql] : texts) {
       const outcome = await this.ask(text)
       if (isSuccess(outcome)) this.transaction.succeeded(text)
       else if (outcome.kind === 'error') await this.transaction.failed(text)

@@ -68,7 +68,7 @@ export class QuackTarget implements Target {
     const refusal = (await server.connect(connection)) ?? (await this.settle(connection, scope))
     const session: QuackSession = new QuackSession(
       {
-        ...{ client, connection, refusal, ...open },
+        ...{ client, connection, refusal, reader: this.parts.reader, ...open },
         onClose: async () => {
           open.sessions.delete(session)
           await server.disconnect(connection)
