@@ -162,12 +162,12 @@ function caseOf({ driver, actions, lines }) {
   return `-- goldeneye case 1\n${parts.flat().join('\n')}\n`
 }
 
-/** DuckDB's extension goes on if this fails. */
-const NOT_NEEDED = /\bto_regclass\b/
+/** DuckDB's extension goes on if the first fails. Django sends the second only to some servers (see driver-habits.ts). */
+const NOT_NEEDED = /\bto_regclass\b|\bset_config\('TimeZone'/
 const CLASSES = { 23505: 'constraint', 57014: 'interrupt' }
 /** DuckDB does not know them, or means something else by them. */
 const FOREIGN =
-  /^(?:set|show|reset|deallocate|discard|savepoint|release|declare|fetch|close)\b|\bpg_|\b(?:current_schema|set_config)\b|\bisolation level\b|^$/i
+  /^(?:set|show|reset|deallocate|discard|savepoint|release|declare|fetch|close)\b|\bpg_|\bcurrent_schema\b|\bisolation level\b|^$/i
 
 function statementOf({ later, ...one }) {
   const { delivery, params = [], parameters, results, formats, declared, fetch_rows: fetch } = one
@@ -187,6 +187,7 @@ function statementOf({ later, ...one }) {
     later.some(({ abandoned }) => abandoned) && 'abandon',
     messages && !/^P?BDE$/.test(messages) && `messages=${messages}`,
     formats && `formats=${formats}`,
+    one.bound && `bound=${one.bound}`,
     declared && `declared=${declared}`,
     fetch && `fetch=${fetch}`,
     sqlstate === '57014' && 'cancel=50',

@@ -18,7 +18,12 @@ const NUMBERS = wordTable<(number: number) => WireForm>({
 })
 
 const DIGITS = /^[01]+$/
-const TEXTS = { messages: /^[PBDESH]*E$/, formats: DIGITS, declared: DIGITS } as const
+const TEXTS = {
+  messages: /^[PBDESH]*E$/,
+  formats: DIGITS,
+  bound: DIGITS,
+  declared: DIGITS,
+} as const
 
 /** Reads `prepared results=binary fetch=2`. Undefined for any other text. */
 export function readDelivery(value: string): DeliveryText | undefined {
@@ -30,7 +35,7 @@ export function readDelivery(value: string): DeliveryText | undefined {
 }
 
 function readWord(word: string): WireForm | undefined {
-  const [, key, text = ''] = /^(messages|formats|declared)=(\w+)$/.exec(word) ?? []
+  const [, key, text = ''] = /^(messages|formats|bound|declared)=(\w+)$/.exec(word) ?? []
   if (key !== undefined)
     return TEXTS[key as keyof typeof TEXTS].test(text) ? { [key]: text } : undefined
   const numbered = /^(\w+)=(\d{1,9})$/.exec(word)
@@ -45,7 +50,7 @@ export function printDelivery({ delivery, wire = {} }: DeliveryText): string | u
   const all = [
     delivery,
     ...words.map(([word]) => word),
-    ...(['messages', 'formats', 'declared'] as const).flatMap((key) =>
+    ...(['messages', 'formats', 'bound', 'declared'] as const).flatMap((key) =>
       wire[key] === undefined ? [] : [`${key}=${wire[key]}`],
     ),
     ...(fetchRows === undefined ? [] : [`fetch=${fetchRows}`]),

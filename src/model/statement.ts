@@ -31,6 +31,8 @@ export interface WireForm {
   readonly messages?: string
   /** In place of `results`: the format of each column, 0 for text and 1 for binary. */
   readonly formats?: string
+  /** Beside `parameters`: 1 for each that is sent in binary, and 0 for text, where a driver mixes them. */
+  readonly bound?: string
   /** For each parameter 0 where the server has to find out its type, and 1 where the driver names it. */
   readonly declared?: string
   /** Until a cancel request, which is repeated until the answer comes, because servers may drop one. */

@@ -60,6 +60,8 @@ export interface ProcessUsage {
 /** A system that plans run on. It owns processes or connections, so whoever opened it must close it. */
 export interface Target {
   readonly facts: TargetFacts
+  /** The settings that an endpoint reports at start-up, such as `server_version` and `TimeZone`. */
+  readonly reported?: ReadonlyMap<string, string>
   /** Whether a transaction waits for another that has written the same key. What `waits` is then sent ahead. */
   readonly writersWait?: boolean
   /** Creates the scope's schema, empty. Throws TargetLost when the target cannot be used any more. */

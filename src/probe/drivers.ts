@@ -1,24 +1,27 @@
 import { describeOutcome } from '../judge/describe.js'
 import { clipLine } from '../model/clip.js'
-import { isSuccess, type Outcome } from '../model/outcome.js'
-import type { Plan } from '../model/plan.js'
-import { type Mismatch, mismatchesIn, type Oracle } from '../model/verdict.js'
+import { type Plan, statementsOf } from '../model/plan.js'
+import { mismatchesIn, type Oracle } from '../model/verdict.js'
 import { seen, table } from '../report/html/parts.js'
 import { html } from '../report/html/template.js'
 import { plural } from '../report/numbers.js'
 import { visible } from '../report/visible.js'
 import { type Sides, type TrialSettings, tryPlan } from '../trial/trial.js'
 import type { ProbeDocument } from './document.js'
+import { asRead, type Habits, isUnsent, objection } from './driver-habits.js'
 import type { ProbeReportHeader } from './report.js'
 
 /** What a driver was recorded to send. */
 export interface RecordedDriver {
   readonly name: string
   readonly plan: Plan
+  readonly habits: Habits
 }
 
 export interface DriverResult {
   readonly driver: string
+  /** The first statement that the guard has not sent: the driver may fail there. */
+  readonly unsent?: string
   /** The first statement that the endpoint does not answer as it should; undefined where the driver works. */
   readonly fails?: {
     readonly statement: string
@@ -34,53 +37,60 @@ export interface DriversReport extends ProbeReportHeader {
 
 export interface DriversProbe {
   readonly sides: Sides
-  readonly oracles: readonly Oracle[]
+  readonly oracle: Oracle
   readonly settings: TrialSettings
   readonly onDriver: (driver: string, done: number) => void
 }
 
 export async function probeDrivers(
   drivers: readonly RecordedDriver[],
-  { sides, oracles, settings, onDriver }: DriversProbe,
+  probe: DriversProbe,
 ): Promise<readonly DriverResult[]> {
   const results: DriverResult[] = []
-  for (const { name, plan } of drivers) {
-    const { verdicts, evidence } = await tryPlan(plan, sides, oracles, settings)
-    const mismatches = verdicts.flatMap(({ verdict }) => mismatchesIn(verdict))
-    // An oracle forgives a refusal, and a driver does not.
-    const unanswered = evidence.subject.records.find(
-      ({ outcomes }, index) =>
-        outcomes.some(isRefused) && evidence.reference.records[index]?.outcomes.every(isSuccess),
-    )
-    const first = mismatches.toSorted((a, b) => placeOf(a) - placeOf(b))[0]
-    const at = Math.min(unanswered?.stepIndex ?? Infinity, first ? placeOf(first) : Infinity)
-    const step = plan.steps[at]
-    const answer = evidence.subject.records[at]?.outcomes.at(-1)
-    const isMismatch = first !== undefined && placeOf(first) === at
-    const fails = step?.kind === 'statement' &&
-      answer && {
-        statement: step.statement.postgres ?? step.statement.sql,
-        because: isMismatch ? first.summary : 'it is not answered',
-        reference:
-          isMismatch && step.statement.postgres === undefined
-            ? first.reference
-            : 'PostgreSQL answers it',
-        subject: isMismatch ? first.subject : describeOutcome(answer),
-      }
-    results.push(fails ? { driver: name, fails } : { driver: name })
-    onDriver(name, results.length)
+  for (const driver of drivers) {
+    const fails = versionFailure(driver, probe.sides)
+    results.push({ driver: driver.name, ...(fails ? { fails } : await tried(driver, probe)) })
+    probe.onDriver(driver.name, results.length)
   }
   return results
 }
 
-/** What the guard has not sent says nothing about the endpoint. */
-function isRefused(outcome: Outcome): boolean {
-  if (outcome.kind === 'error') return outcome.errorClass !== 'not-sent'
-  return outcome.kind === 'unknown'
+function versionFailure({ habits: { versionMin } }: RecordedDriver, { subject }: Sides) {
+  const said = subject.reported?.get('server_version')
+  if (versionMin === undefined || Number.parseInt(said ?? '', 10) >= versionMin) return undefined
+  return {
+    statement: START_UP,
+    because: 'it needs the setting server_version among those that the server reports',
+    reference: versionMin > 0 ? `${versionMin} or newer` : 'a version',
+    subject: said ?? 'none',
+  }
 }
 
-function placeOf({ stepIndex = 0 }: Mismatch): number {
-  return stepIndex
+const START_UP = 'the start-up'
+
+async function tried(
+  { plan, habits }: RecordedDriver,
+  { sides, oracle, settings }: DriversProbe,
+): Promise<Omit<DriverResult, 'driver'>> {
+  const { evidence } = await tryPlan(plan, sides, [], settings)
+  const [right, answers] = [evidence.reference.records, evidence.subject.records]
+  const records = answers.map((one) => asRead(one, right, habits))
+  const read = { ...evidence, subject: { ...evidence.subject, records } }
+  const mismatches = mismatchesIn(oracle.judge(read, sides.profile))
+  let unsent: Pick<DriverResult, 'unsent'> = {}
+  for (const [at, { sql, postgres }] of statementsOf(plan).entries()) {
+    const [answer, expected, statement] = [answers[at], right[at], postgres ?? sql]
+    if (!answer || !expected) break
+    if (isUnsent(answer)) unsent = { unsent: statement, ...unsent }
+    const mismatch = mismatches.find(({ stepIndex }) => stepIndex === at)
+    const because = mismatch?.summary ?? objection(answer, expected, habits)
+    if (because === undefined) continue
+    const own = mismatch?.reference ?? describeOutcome(expected.outcomes.at(-1))
+    const reference = postgres === undefined ? own : 'PostgreSQL answers it'
+    const subject = mismatch?.subject ?? answer.outcomes.map(describeOutcome).join('; ')
+    return { ...unsent, fails: { statement, because, reference, subject } }
+  }
+  return unsent
 }
 
 const STATEMENT_LENGTH_MAX = 100
@@ -89,10 +99,10 @@ export function driversDocument(report: DriversReport): ProbeDocument {
   const { drivers } = report
   const width = Math.max(...drivers.map(({ driver }) => driver.length)) + 3
   const failing = drivers.flatMap(({ driver, fails }) => (fails ? [{ driver, ...fails }] : []))
-  const shown = (one: DriverResult) =>
-    one.fails
-      ? `fails at ${clipLine(one.fails.statement.replaceAll(/\s+/g, ' '), STATEMENT_LENGTH_MAX)}`
-      : 'works'
+  const short = (sql: string) => clipLine(sql.replaceAll(/\s+/g, ' '), STATEMENT_LENGTH_MAX)
+  const shown = ({ fails, unsent }: DriverResult) =>
+    (fails ? `fails at ${short(fails.statement)}` : 'works') +
+    (unsent === undefined ? '' : `; not sent: ${short(unsent)}`)
   const works = drivers.length - failing.length
   return {
     header: report,
@@ -119,7 +129,7 @@ export function driversDocument(report: DriversReport): ProbeDocument {
       facts: [],
       reference,
       subject,
-      run: statement,
+      run: statement === START_UP ? undefined : statement,
     })),
     lists: [],
     isRight: failing.length === 0,

@@ -309,13 +309,14 @@ function textOf(portal: Portal | undefined, { rowsMax, isSkipped, letters }: Exe
   if (!portal?.statement) return { sql: '', left_out: 'executes what no recorded message prepared' }
   const { bind, statement } = portal
   const params = tracedParameters(bind, statement.oids)
-  const { resultFormats } = bind
+  const { resultFormats, parameterFormats } = bind
   const isBinary = resultFormats.length > 0 && resultFormats.every((format) => format === 1)
   return {
     sql: statement.sql,
     delivery: statement.name === '' ? 'extended' : 'prepared',
     ...(params.length > 0 && { params }),
-    ...(bind.parameterFormats.includes(1) && { parameters: 'binary' }),
+    ...(parameterFormats.includes(1) && { parameters: 'binary' }),
+    ...(new Set(parameterFormats).size > 1 && { bound: parameterFormats.join('') }),
     ...(isBinary && { results: 'binary' }),
     ...(!isBinary && resultFormats.includes(1) && { formats: resultFormats.join('') }),
     ...(!USUAL.test(letters) && { messages: letters }),

@@ -45,6 +45,7 @@ const PLAINER: readonly { readonly what: string; readonly change: Change }[] = [
   { what: 'without pages', change: without('fetchRows') },
   { what: 'with the usual messages', change: without('messages') },
   { what: 'with one format', change: without('formats') },
+  { what: 'with one format of parameters', change: without('bound') },
   { what: 'with typed parameters', change: without('declared') },
   { what: 'with results as text', change: without('results') },
   { what: 'with parameters as text', change: without('parameters') },

@@ -47,6 +47,16 @@ test('a changed profile is a finding, line by line, and an equal one is none', a
   expect(code).toBe(1)
 })
 
+test.each([
+  ['one-sqlstate', /^asyncpg \S+ +fails at INSERT/m, /^pgx \S+ +works$/m],
+  ['binary-unasked', /^node-postgres \S+ +fails at SELECT id/m, /^HikariCP \S+ +works$/m],
+])('probe drivers names those drivers that notice the fault %s', async (mutant, ...lines) => {
+  const subject = ['--subject', `lab:mutant=${mutant},nodes=1`]
+  const { code, stdout } = await goldeneye(newPlace(), ['probe', 'drivers', ...subject])
+  for (const line of [...lines, /^Django \S+ +fails at /m]) expect(stdout).toMatch(line)
+  expect(code).toBe(1)
+})
+
 const URL = 'postgres://u@127.0.0.1:1/d'
 const NEWER = '{"goldeneye": "profile 9"}'
 

@@ -19,13 +19,17 @@ export interface DriverPlanState extends PlanState {
 
 const SESSION = 'a'
 const ROWS = 9
+const VALUES = ['7000000007', '1.25', '19.99', "'2024-02-29'", "'2024-02-29 12:30:00'", 'true']
 
 function makeTable(): readonly Statement[] {
   const columns = Object.entries(COLUMNS).map(([name, type]) => `${name} ${type}`)
-  const rows = Array.from({ length: ROWS }, (_, index) => `(${index + 1}, 'duck ${index + 1}')`)
+  const rows = Array.from({ length: ROWS }, (_, index) => {
+    const others = VALUES.map((value) => (index % 3 === 2 ? 'NULL' : value))
+    return `(${index + 1}, 'duck ${index + 1}', ${others.join(', ')})`
+  })
   return [
     statement(`CREATE TABLE duck (${columns.join(', ')})`),
-    statement(`INSERT INTO duck (id, name) VALUES ${rows.join(', ')}`),
+    statement(`INSERT INTO duck VALUES ${rows.join(', ')}`),
   ]
 }
 
@@ -84,13 +88,20 @@ export function look(world: DriverPlanState): Plan {
   return planFrom(world.script)
 }
 
-/** All that a driver was recorded to send, unchanged: is there anything that an endpoint does not answer? */
+/** Pools send these to check or reset a connection, and take another one if that fails. */
+const OF_POOLS = /^(?:DISCARD ALL|SELECT 1)?$/
+
+/** All that a driver needs of what it was recorded to send, behind the making of its table and before a look at it. */
 export function wholeRecording(
   { driver, greeting, actions }: Recording,
   supports: WorkloadContext['supports'],
+  setsZone?: string,
 ): Plan {
   const script = newScript([{ name: SESSION, node: 'leader', driver }])
-  const all = [...makeTable(), ...greeting, ...[...actions.values()].flat()]
-  for (const one of all) send(script, SESSION, withSteps(one, supports))
+  const first = setsZone ? [statement("SELECT 'UTC' AS set_config", { postgres: setsZone })] : []
+  const last = statement('SELECT id, name FROM duck ORDER BY id')
+  const all = [...makeTable(), ...first, ...greeting, ...[...actions.values()].flat(), last]
+  for (const one of all)
+    if (!OF_POOLS.test(one.postgres ?? one.sql)) send(script, SESSION, withSteps(one, supports))
   return planFrom(script)
 }

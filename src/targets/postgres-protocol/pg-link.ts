@@ -73,6 +73,10 @@ export class PgLink {
     return this.started.connection.death
   }
 
+  get reported(): ReadonlyMap<string, string> {
+    return this.started.reported
+  }
+
   get notices(): readonly string[] {
     const { password } = this.settings
     return this.started.connection.notices.map((notice) => withoutSecret(notice, password, []))

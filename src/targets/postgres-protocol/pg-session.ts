@@ -167,7 +167,8 @@ export class PgSession implements Session {
     const cast = castParameters(format === 'binary' ? text : '')
     const parameters = params.map((parameter, i) => {
       const bound = parameter.text === null ? null : binder.bind(parameter.text)
-      return wireParameter({ ...parameter, text: bound }, i + 1, { format, cast })
+      const sent = wireParameter({ ...parameter, text: bound }, i + 1, { format, cast })
+      return wire?.bound?.[i] === '0' ? { oid: sent.oid, text: sent.text } : sent
     })
     if (delivery === 'prepared') return { ...this.named({ text, parameters, wire }), ...data }
     const isQuery = delivery === 'simple' || delivery === 'copy'

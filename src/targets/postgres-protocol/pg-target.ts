@@ -83,7 +83,7 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     (endpoint) => new PgNode(endpoint, profile, options.cancelGraceMs ?? CANCEL_GRACE_MS),
   )
   try {
-    await Promise.all(nodes.map((node) => node.connected()))
+    const [first] = await Promise.all(nodes.map((node) => node.connected()))
     const isUnknown = options.profile === generic || options.profile === generic.name
     const base = isUnknown ? await recognised(nodes, profile) : profile
     const leader = await new ClusterNodes(nodes, base).leader()
@@ -101,7 +101,7 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const containment = rulesOf(options)
     await containment.functions?.learnFrom(ask, reader)
     const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }
-    return new PgTarget({ ...options, ...seen }, nodes)
+    return new PgTarget({ ...options, ...seen, reported: first?.reported }, nodes)
   } catch (error) {
     await Promise.all(nodes.map((node) => node.close()))
     throw error instanceof ConnectFailure ? error.asUsageError() : error
@@ -117,6 +117,7 @@ function rulesOf({ containment, files }: PgTargetOptions): ContainmentRules {
 type OpenedOptions = PgTargetOptions & {
   readonly profile: Profile
   readonly version: string
+  readonly reported: Target['reported']
   readonly duckdb: DuckDBWithin | undefined
   readonly reader: StatementReader
   readonly containment: ContainmentRules
@@ -189,6 +190,10 @@ export class PgTarget implements Target {
       address: nodes.map((node) => node.address).join(','),
       nodes: nodes.map((node) => node.address),
     }
+  }
+
+  get reported() {
+    return this.options.reported
   }
 
   get writersWait(): boolean {

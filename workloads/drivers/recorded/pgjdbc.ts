@@ -31,31 +31,31 @@ SELECT id, name, eggs, weight, price, born, seen, tame FROM duck WHERE id = $1;
 -- @params INTEGER '8'
 SELECT id, name, eggs, weight, price, born, seen, tame FROM duck WHERE id = $1;
 -- @session insert
--- @delivery extended params=binary
+-- @delivery extended params=binary bound=10111000
 -- @params INTEGER '101', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'TRUE'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1, $2, $3, $4, $5, $6, $7, $8);
--- @delivery extended params=binary
+-- @delivery extended params=binary bound=10111000
 -- @params INTEGER '102', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'TRUE'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1, $2, $3, $4, $5, $6, $7, $8);
 -- @session transaction
 BEGIN;
--- @delivery extended params=binary
+-- @delivery extended params=binary bound=10
 -- @params INTEGER '103', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
 -- @delivery prepared messages=PBE
 COMMIT;
 BEGIN;
--- @delivery extended params=binary
+-- @delivery extended params=binary bound=10
 -- @params INTEGER '104', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
 -- @delivery prepared messages=PBE
 ROLLBACK;
 -- @session error
 BEGIN;
--- @delivery extended params=binary
+-- @delivery extended params=binary bound=10
 -- @params INTEGER '105', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
--- @delivery extended params=binary
+-- @delivery extended params=binary bound=10
 -- @params INTEGER '105', VARCHAR 'mallard'
 -- @expect constraint
 INSERT INTO duck (id, name) VALUES ($1, $2);

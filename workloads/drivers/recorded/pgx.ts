@@ -13,29 +13,29 @@ SELECT id, name, eggs, weight, price, born, seen, tame FROM duck WHERE id = $1;
 -- @params INTEGER '3'
 SELECT id, name, eggs, weight, price, born, seen, tame FROM duck WHERE id = $1;
 -- @session insert
--- @delivery prepared params=binary messages=PDSBDE declared=00000000
+-- @delivery prepared params=binary messages=PDSBDE bound=10110111 declared=00000000
 -- @params INTEGER '101', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'true'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1, $2, $3, $4, $5, $6, $7, $8);
--- @delivery prepared params=binary declared=00000000
+-- @delivery prepared params=binary bound=10110111 declared=00000000
 -- @params INTEGER '102', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'true'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1, $2, $3, $4, $5, $6, $7, $8);
 -- @session transaction
 begin;
--- @delivery prepared params=binary messages=PDSBDE declared=00
+-- @delivery prepared params=binary messages=PDSBDE bound=10 declared=00
 -- @params INTEGER '103', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
 commit;
 begin;
--- @delivery prepared params=binary declared=00
+-- @delivery prepared params=binary bound=10 declared=00
 -- @params INTEGER '104', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
 rollback;
 -- @session error
 begin;
--- @delivery prepared params=binary messages=PDSBDE declared=00
+-- @delivery prepared params=binary messages=PDSBDE bound=10 declared=00
 -- @params INTEGER '105', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
--- @delivery prepared params=binary declared=00
+-- @delivery prepared params=binary bound=10 declared=00
 -- @params INTEGER '105', VARCHAR 'mallard'
 -- @expect constraint
 INSERT INTO duck (id, name) VALUES ($1, $2);

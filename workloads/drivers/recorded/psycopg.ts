@@ -28,29 +28,29 @@ SELECT id, name, eggs, weight, price, born, seen, tame FROM duck WHERE id = $1;
 -- @params SMALLINT '8'
 SELECT id, name, eggs, weight, price, born, seen, tame FROM duck WHERE id = $1;
 -- @session insert
--- @delivery extended params=binary declared=10111111
+-- @delivery extended params=binary bound=10110111 declared=10111111
 -- @params SMALLINT '101', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'true'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1, $2, $3, $4, $5, $6, $7, $8);
--- @delivery extended params=binary declared=10111111
+-- @delivery extended params=binary bound=10110111 declared=10111111
 -- @params SMALLINT '102', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'true'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1, $2, $3, $4, $5, $6, $7, $8);
 -- @session transaction
 BEGIN;
--- @delivery extended params=binary declared=10
+-- @delivery extended params=binary bound=10 declared=10
 -- @params SMALLINT '103', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
 COMMIT;
 BEGIN;
--- @delivery extended params=binary declared=10
+-- @delivery extended params=binary bound=10 declared=10
 -- @params SMALLINT '104', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
 ROLLBACK;
 -- @session error
 BEGIN;
--- @delivery extended params=binary declared=10
+-- @delivery extended params=binary bound=10 declared=10
 -- @params SMALLINT '105', VARCHAR 'mallard'
 INSERT INTO duck (id, name) VALUES ($1, $2);
--- @delivery extended params=binary declared=10
+-- @delivery extended params=binary bound=10 declared=10
 -- @params SMALLINT '105', VARCHAR 'mallard'
 -- @expect constraint
 INSERT INTO duck (id, name) VALUES ($1, $2);

@@ -75,34 +75,34 @@ ROLLBACK;
 SET VARIABLE known = true;
 -- @session insert
 BEGIN;
--- @delivery extended params=binary declared=10111111
+-- @delivery extended params=binary bound=10110111 declared=10111111
 -- @params SMALLINT '101', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'true'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1::INTEGER, $2::VARCHAR, $3::BIGINT, $4, $5, $6::DATE, $7::TIMESTAMP WITHOUT TIME ZONE, $8);
 COMMIT;
 BEGIN;
--- @delivery extended params=binary declared=10111111
+-- @delivery extended params=binary bound=10110111 declared=10111111
 -- @params SMALLINT '102', VARCHAR 'mallard', BIGINT '7000000007', DOUBLE '1.25', DECIMAL(4,2) '19.99', DATE '2024-02-29', TIMESTAMP '2024-02-29 12:30:00.000000', BOOLEAN 'true'
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1::INTEGER, $2::VARCHAR, $3::BIGINT, $4, $5, $6::DATE, $7::TIMESTAMP WITHOUT TIME ZONE, $8);
 COMMIT;
 -- @session transaction
 BEGIN;
--- @delivery extended params=binary declared=10000000
+-- @delivery extended params=binary bound=10000000 declared=10000000
 -- @params SMALLINT '103', VARCHAR 'mallard', VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1::INTEGER, $2::VARCHAR, $3::BIGINT, $4, $5, $6::DATE, $7::TIMESTAMP WITHOUT TIME ZONE, $8);
 COMMIT;
 BEGIN;
--- @delivery extended params=binary declared=10000000
+-- @delivery extended params=binary bound=10000000 declared=10000000
 -- @params SMALLINT '104', VARCHAR 'mallard', VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1::INTEGER, $2::VARCHAR, $3::BIGINT, $4, $5, $6::DATE, $7::TIMESTAMP WITHOUT TIME ZONE, $8);
 ROLLBACK;
 -- @session error
 BEGIN;
--- @delivery extended params=binary declared=10000000
+-- @delivery extended params=binary bound=10000000 declared=10000000
 -- @params SMALLINT '105', VARCHAR 'mallard', VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1::INTEGER, $2::VARCHAR, $3::BIGINT, $4, $5, $6::DATE, $7::TIMESTAMP WITHOUT TIME ZONE, $8);
 COMMIT;
 BEGIN;
--- @delivery extended params=binary declared=10000000
+-- @delivery extended params=binary bound=10000000 declared=10000000
 -- @params SMALLINT '105', VARCHAR 'mallard', VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL, VARCHAR NULL
 -- @expect constraint
 INSERT INTO duck (id, name, eggs, weight, price, born, seen, tame) VALUES ($1::INTEGER, $2::VARCHAR, $3::BIGINT, $4, $5, $6::DATE, $7::TIMESTAMP WITHOUT TIME ZONE, $8);

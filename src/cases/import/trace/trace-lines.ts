@@ -16,6 +16,8 @@ export interface TracedForm {
   readonly results?: 'binary'
   /** The format of each column, 0 for text and 1 for binary, where they differ. */
   readonly formats?: string
+  /** The same for parameters. */
+  readonly bound?: string
   /** For each parameter 1 where the client has named its type, unless it has named all. */
   readonly declared?: string
   /**

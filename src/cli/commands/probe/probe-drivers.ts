@@ -2,6 +2,7 @@ import { differential } from '../../../../oracles/differential/differential.js'
 import { DRIVERS, recordingOf } from '../../../../workloads/drivers/recordings.js'
 import { wholeRecording } from '../../../../workloads/drivers/world.js'
 import { probePage, probeText } from '../../../probe/document.js'
+import { HABITS } from '../../../probe/driver-habits.js'
 import { driversDocument, driversJson, probeDrivers } from '../../../probe/drivers.js'
 import { EXIT } from '../../exit.js'
 import { clock, nextScope, version } from '../../surroundings.js'
@@ -16,13 +17,15 @@ export async function probeDriversOf(flags: GivenFlags): Promise<number> {
   return probe(flags, async ({ reference, subject, profile, ...opened }) => {
     const { print, write, progress, signal, date, hasColours } = opened
     const supports = profile.capabilities.has.bind(profile.capabilities)
-    const recorded = DRIVERS.map(recordingOf).map((one) => ({
-      name: one.driver.name,
-      plan: wholeRecording(one, supports),
-    }))
+    const isUtc = subject.target.reported?.get('TimeZone') === 'UTC'
+    const recorded = DRIVERS.map((name) => {
+      const [recording, habits = {}] = [recordingOf(name), HABITS[name]]
+      const plan = wholeRecording(recording, supports, isUtc ? undefined : habits.setsZone)
+      return { name: recording.driver.name, plan, habits }
+    })
     const drivers = await probeDrivers(recorded, {
       sides: { reference: reference.target, subject: subject.target, profile },
-      oracles: [differential],
+      oracle: differential,
       settings: { timeoutMs: TIMEOUT_MS, nowNs: clock.nowNs, nextScope, signal },
       onDriver: (driver, done) =>
         progress(`${done}/${recorded.length} drivers  ${driver}`, done === recorded.length),

@@ -21,6 +21,8 @@ export interface Welcome {
   readonly reader: FrameReader
   /** Undefined where the server gave none. */
   readonly key: CancelKey | undefined
+  /** The settings that the server has reported. */
+  readonly reported: ReadonlyMap<string, string>
 }
 
 /** The most bytes that an endpoint may send before it is ready. */
@@ -61,6 +63,7 @@ class LoginMessages {
   async untilReady(authentication: Authentication): Promise<Welcome> {
     const { socket, reader } = this
     let key: CancelKey | undefined
+    const reported = new Map<string, string>()
     socket.write(authentication.startup())
     for (;;) {
       const message = await this.next()
@@ -70,13 +73,17 @@ class LoginMessages {
       if (letter === 'E') throw errorIn(message)
       if (letter === 'K' && content.length === 8)
         key = { processId: content.readInt32BE(), secretKey: content.readInt32BE(4) }
+      if (letter === 'S') {
+        const [name = '', value = ''] = content.toString().split('\0')
+        reported.set(name, value)
+      }
       if (letter === 'R') {
         const answer = await authentication.answer(content)
         if (answer) socket.write(answer)
       }
       if (letter !== 'Z') continue
       socket.off('data', this.receive).off('error', this.fail).off('close', this.fail)
-      return { socket, reader, key }
+      return { socket, reader, key, reported }
     }
   }
 

@@ -2,21 +2,20 @@ import type { Socket } from 'node:net'
 import { TLSSocket } from 'node:tls'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { connectEndpoint } from './connect.js'
-import type { CancelKey } from './log-in.js'
+import type { Welcome } from './log-in.js'
 import { WireConnection } from './wire-connection.js'
 
-export interface StartedConnection {
+export interface StartedConnection extends Pick<Welcome, 'key' | 'reported'> {
   readonly connection: WireConnection
-  readonly key: CancelKey | undefined
   readonly isTls: boolean
 }
 
 /** Connects and logs in. Throws ConnectFailure. */
 export async function startUp(settings: ConnectionSettings): Promise<StartedConnection> {
-  const { socket, reader, key } = await connectEndpoint(settings)
+  const { socket, reader, ...said } = await connectEndpoint(settings)
   const connection = new WireConnection(socket, reader)
   cutWhenOver(connection, socket, settings)
-  return { connection, key, isTls: socket instanceof TLSSocket }
+  return { connection, ...said, isTls: socket instanceof TLSSocket }
 }
 
 function cutWhenOver(wire: WireConnection, socket: Socket, { over }: ConnectionSettings): void {
