@@ -52,7 +52,7 @@ export class Causes {
     const found = this.find([key.kind, formOf(key), ...symptoms], features)
     if (found !== undefined || isNarrow) return found
     // A statement that only selects a value is as small as it can be, and says how far the cause reaches.
-    const id = this.find([valueFault(plan, key)], features)
+    const id = this.find(valueFaults(plan, key), features)
     if (id !== undefined) this.explainByFeatures(id, plan, key)
     return id
   }
@@ -65,16 +65,16 @@ export class Causes {
     const { plan } = finding.case
     const id = this.causeOf(finding, smallest)
     const isOfAnyValue = smallest.kind === 'value' && selectsValue(plan, smallest)
-    const ofValue = valueFault(plan, smallest)
+    const ofValue = valueFaults(plan, smallest)
     this.explain(id, [
       finding.id,
       formOf(first),
       formOf(smallest),
       (isOfAnyStatement(smallest) || isOfAnyValue) && symptomOf(smallest),
-      !smallest.uses?.length && alwaysOf(smallest),
-      ofValue,
+      (isOfAnyValue || !smallest.uses?.length) && alwaysOf(smallest),
+      ...ofValue,
       ownVerbOf(smallest),
-      !ofValue && this.count(first, id) >= SAME_IN_A_ROW && symptomOf(first),
+      ofValue.length === 0 && this.count(first, id) >= SAME_IN_A_ROW && symptomOf(first),
     ])
     if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest)
     return id
@@ -98,7 +98,7 @@ export class Causes {
     const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
     const id =
       this.find([finding.id, ...symptomsOf(key)], () => withTypesAnywhere(features)) ??
-      this.find([family, valueFault(plan, key), ownVerbOf(key)], () => features) ??
+      this.find([family, ...valueFaults(plan, key), ownVerbOf(key)], () => features) ??
       finding.id
     if (features.size > 0) this.explain(id, [family], features)
     return id
@@ -165,25 +165,28 @@ function familyOf({ kind, shows }: DifferenceKey): Look {
   return `family: ${isOfContents ? 'contents' : kind}`
 }
 
-/**
- * For a statement that only selects a value. A server has one way to fail at values that it cannot send, whatever their types: no
- * answer, no row, or an error of its own; it may have another for prepared statements, and for COPY. And where it takes a type for
- * another one, and not for text, it both describes and writes all its values as that one.
- */
-function valueFault(plan: Plan, key: DifferenceKey): Look {
-  if (!selectsValue(plan, key)) return undefined
+/** What a server does wrong with values of more types than this one, or with all of this type. Empty unless a value is only selected. */
+function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
+  if (!selectsValue(plan, key)) return []
   const { kind, shows, types } = key
+  // It has one way to fail at what it cannot send. It may have another for prepared statements, and for COPY.
   const way = statementsOf(plan)[0]?.delivery.replace(/prepared|pipeline/, 'extended')
   if (silenceOf(key) || kind === 'row-count' || OWN_ERROR.test(shows))
-    return `unsent: ${kind} ${way}`
-  const isUnreadable = kind === 'value' && shows.endsWith('became no value')
-  const isMistaken = kind === 'type' && !/ oid (?:25|1043)$/.test(shows)
-  const type = types
+    return [`unsent: ${kind} ${way}`]
+  // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
+  const type = `type: ${types
     .join()
     .replace(/\(.*\)/s, '')
-    .replace(/\[.*/, '[]')
-  return (isUnreadable || isMistaken) && `type: ${type}`
+    .replace(/\[.*/, '[]')}`
+  if (kind === 'type') return [!/ oid (?:25|1043)$/.test(shows) && type]
+  // Types share the code that drops a fraction or forgets infinity.
+  const how = shows.replace(/^.*: /, '')
+  return kind === 'value'
+    ? [how.endsWith('no value') && type, !VAGUE.test(how) && `how: ${how}`]
+    : []
 }
+
+const VAGUE = /^(?:another|misread|(?:a value|empty) became no value)/
 
 const OWN_ERROR = /^error (?:other|internal|not-implemented) where rows was right$/
 

@@ -132,14 +132,15 @@ export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | '
   return OF_ANY_STATEMENT.has(kind) || (kind === 'outcome' && shows === RESULT_NOT_DUE)
 }
 
-/** Whether its statement only selects a value, and computes nothing but a sign. */
+/** Whether its statement only selects a value, or a list of it, and computes nothing but a sign. */
 export function isOfOneValue({ skeleton, types, uses = [] }: DifferenceKey): boolean {
-  const isPlain = types.length === 1 && uses.every((use) => use === '-')
-  return isPlain && skeleton.startsWith('SELECT ') && !COMPUTES.test(skeleton.slice(1))
+  const [, value] = /^SELECT (?:(?:\*|\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []
+  const isPlain = types.length === 1 && uses.every((use) => use === '-' || use === 'list')
+  return isPlain && value !== undefined && !COMPUTES.test(value)
 }
 
 const COMPUTES =
-  /;|\b(?:SELECT|FROM|WHERE|HAVING|BY|LIMIT|OFFSET|DISTINCT|CASE|IS|IN|BETWEEN|I?LIKE|NOT|AND|OR)\b/
+  /;|\), \(|\b(?:SELECT|FROM|JOIN|UNION ALL|WHERE|HAVING|BY|LIMIT|OFFSET|DISTINCT|CASE|IS|IN|BETWEEN|I?LIKE|NOT|AND|OR)\b/
 
 /** What a difference looks like, whatever its statement, and whichever oracle has noticed it. */
 export function symptomOf({ kind, shows }: DifferenceKey): string {

@@ -139,18 +139,11 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   const [ours, theirs] = [reference, subject].map((cell) => foldCanonical(cell, type, BY_NAME))
   if (ours === theirs) return 'fields in another order'
   const text = unreadable(subject ?? '', type)
-  if (text !== undefined && isNestedJson(text)) return 'JSON'
+  // Nested values as JSON or as DuckDB prints them, whatever is inside.
+  if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return 'JSON'
   const shape = text?.replaceAll(NUMBER, 'n')
   // A bare number is the wrong text of many types, each for a reason of its own.
   return shape === 'n' ? undefined : shape
-}
-
-function isNestedJson(text: string): boolean {
-  try {
-    return typeof JSON.parse(text) === 'object'
-  } catch {
-    return false
-  }
 }
 
 function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly number[] {

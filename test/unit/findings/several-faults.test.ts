@@ -78,3 +78,18 @@ INSERT INTO t (a) VALUES (1), (2);`
   expect(cases).toHaveLength(2)
   expect(cases.join()).not.toMatch(/PRIMARY|VARCHAR|DATE/)
 })
+
+test('types whose values lose the same part are one cause, and another loss is a second', async () => {
+  const text = `
+SELECT TIME '01:02:03.5';
+SELECT TIMESTAMP '2024-01-02 01:02:03.5';
+SELECT DATE '2024-01-02';`
+  const whole = (cell: string) => cell.replace('.5', '.0')
+  const lie = together(
+    wrongCells('TIME', whole),
+    wrongCells('TIMESTAMP', whole),
+    wrongCells('DATE', (cell) => cell.replace('2024', '2025')),
+  )
+  const { cases, causes } = await lookedInto(text, lie)
+  expect([cases.length, causes]).toEqual([2, 2])
+})
