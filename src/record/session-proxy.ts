@@ -33,6 +33,8 @@ export interface ProxyOptions {
   readonly endpoints: readonly ConnectionSettings[]
   /** Called for each session, with the parameters of its startup message. */
   readonly follow: (startup: Readonly<Record<string, string>>) => Onlooker
+  /** Sessions wait for this before they are forwarded. */
+  readonly ready?: Promise<unknown>
   /** Gets a sentence for the user. */
   readonly say: (sentence: string) => void
   /** For TLS between clients and the proxy, in PEM. */
@@ -133,6 +135,7 @@ export class SessionProxy {
   }
 
   private async begin(client: Socket, packet: Buffer): Promise<void> {
+    await this.options.ready
     const server = await this.reached(client)
     if (!server) return
     const onlooker = this.options.follow(startupParameters(packet))

@@ -76,6 +76,9 @@ test('a candidate that is not there, and one that is the server itself', async (
   const same = await shadow('--compare', to)
   expect(same.stderr).toContain('--compare is the database of --to')
   expect(same.code).toBe(2)
+  // It listens first, so that applications are not refused while the tables are compared.
+  const taken = await shadow('--compare', to, '--listen', `${port}`)
+  expect(taken.stderr).toContain('another program listens')
   expectMistake(newPlace(), await shadow('--compare', 'lab', '--sample', '0%'), {
     says: '--sample 0% is no share',
     next: '--sample 10%',

@@ -62,8 +62,10 @@ export class GeneratedKeys {
   private async find(table: string): Promise<ReadonlyMap<string, string>> {
     const name = quoteString(table)
     const found = await this.ask(
-      `SELECT attname, pg_get_serial_sequence(${name}, attname) FROM pg_attribute WHERE attrelid = ${name}::regclass AND attnum > 0 AND NOT attisdropped`,
+      `SELECT attname, coalesce(pg_get_serial_sequence(${name}, attname), substring(pg_get_expr(adbin, adrelid) FROM '^nextval.''(.+)''::regclass.$'))
+FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum WHERE attrelid = ${name}::regclass AND attnum > 0 AND NOT attisdropped`,
     )
+    if (found.kind === 'unknown') this.sequences.delete(table)
     if (found.kind !== 'rows') return new Map()
     return new Map(
       found.rows.flatMap(([column, sequence]) =>

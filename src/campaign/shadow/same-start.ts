@@ -4,8 +4,8 @@ import type { Doubts } from './doubts.js'
 import { type Ask, digestQuery, type UserTable, userTables } from './user-tables.js'
 
 /**
- * Compares the tables of both servers before anything is forwarded. Gives a sentence for each that differs, which is also doubted. A table
- * that cannot be read in time is left to the comparison.
+ * Compares the tables of both servers before anything is forwarded. Gives a sentence for each that differs or cannot be read,
+ * which is also doubted.
  */
 export async function differingTables(
   today: Ask,
@@ -28,8 +28,9 @@ export async function differingTables(
     const sql = digestQuery(table)
     const [one, other] = await Promise.all([today(sql), candidate(sql)])
     const [rows, otherRows] = [one, other].map(countIn)
-    if (rows === undefined || otherRows === undefined) continue
-    if (rows !== otherRows)
+    if (rows === undefined || otherRows === undefined)
+      doubt(table, 'it could not be read on both servers, or not in time')
+    else if (rows !== otherRows)
       doubt(table, `${formatCount(rows)} rows, and ${formatCount(otherRows)} on the candidate`)
     else if (cellIn(one) !== cellIn(other)) doubt(table, 'some rows have other values')
   }

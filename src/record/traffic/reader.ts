@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { eventAt, partCipher, partFile, type TrafficEvent, type TrafficPlace } from './format.js'
 
 const READ_BYTES = 1 << 20
-const LOOK_AGAIN_MS = 10
+const LOOK_AGAIN_MS = 25
 
 /**
  * Gives what the writer has written, as soon as it is there, up to an event of the kind `end`. `gone` is aborted when nobody writes any
@@ -36,11 +36,12 @@ async function* readPart(
   const cipher = partCipher(place, part)
   const file = await open(partFile(place, part))
   try {
+    const buffer = Buffer.allocUnsafe(READ_BYTES)
     let rest: Buffer = Buffer.alloc(0)
     for (;;) {
       // Whatever is in this part was written before the next one began.
       const isWhole = existsSync(partFile(place, part + 1))
-      const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(READ_BYTES))
+      const { bytesRead } = await file.read(buffer)
       if (bytesRead === 0 && (isWhole || gone.aborted)) return
       if (bytesRead === 0) {
         await pause(LOOK_AGAIN_MS)

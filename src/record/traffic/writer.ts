@@ -42,6 +42,7 @@ export class TrafficWriter {
   private cipher: ReturnType<typeof partCipher> | undefined
   private writing: Promise<void> | undefined
   private isBroken = false
+  private isClosed = false
 
   constructor(private readonly options: TrafficWriterOptions) {
     this.partBytesMax = Math.min(PART_BYTES_MAX, options.bytesMax / PARTS_MIN)
@@ -56,15 +57,16 @@ export class TrafficWriter {
   }
 
   add(kind: TrafficKind, session: number, bytes: Buffer = NOTHING): void {
-    if (this.isBroken) return
+    if (this.isBroken || this.isClosed) return
     const event: TrafficEvent = { kind, session, us: this.options.nowUs(), bytes }
     this.waiting.push(headerOf(event), bytes)
     this.memoryBytes += bytes.length
     this.writing ??= pause(TOGETHER_MS).then(() => this.write())
   }
 
-  /** Resolves when all is written. */
+  /** Resolves when all is written. What comes later is dropped. */
   async close(): Promise<void> {
+    this.isClosed = true
     while (this.writing) await this.writing
     await this.file?.close()
     this.file = undefined

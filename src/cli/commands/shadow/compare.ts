@@ -130,6 +130,7 @@ async function compareTraffic(
   {
     flags,
     traffic,
+    isAgain,
     gone,
     today,
     endpoint,
@@ -143,11 +144,11 @@ async function compareTraffic(
       `--compare ${flags.compare} is no server that applications could use`,
       'name a URL, lab, postgres, duckdb@VERSION or duckdb:path/to/libduckdb.so',
     )
-  const link = await PgLink.open(candidate)
-  const ask: Ask = (sql) => link.query(sql, LIMITS)
+  const { ask, close } = await lastingLink(candidate, sides.subject.facts)
   await refuseSame(today.ask, ask, [endpoint, candidate])
   const say = (detail: string) => remark(run, detail)
   const doubts = new Doubts()
+  if (isAgain) doubts.add('the comparison began again, and what had waited was not sent')
   const differing = today.ask ? await differingTables(today.ask, ask, doubts) : []
   for (const detail of differing.slice(0, TOLD_MAX)) {
     noteLine(`not the same at the start: ${detail}`)
@@ -197,7 +198,23 @@ async function compareTraffic(
   for (const change of speeds.changes()) record.emit({ type: 'version-change', ...change })
   const elapsedMs = clock.nowMs() - startedMs
   record.emit(totals.finished(from, { elapsedMs, notJudgedBy: [], skipped: [] }))
-  await link.close()
+  await close()
+}
+
+/** For goldeneye's own questions to the candidate, also after it was away. */
+async function lastingLink(candidate: ConnectionSettings, { duckdb }: TargetFacts) {
+  const open = async () => {
+    const opened = await PgLink.open(candidate)
+    // The session that has the lock may be waiting for this answer.
+    if (duckdb === undefined) await opened.query("SET lock_timeout = '1s'", LIMITS)
+    return opened
+  }
+  let link = Promise.resolve(await open())
+  const ask: Ask = async (sql) => {
+    link = link.then((one) => (one.death === undefined ? one : open().catch(() => one)))
+    return (await link).query(sql, LIMITS)
+  }
+  return { ask, close: async () => (await link).close() }
 }
 
 /** What is said of a finding that was seen once has no values in it. */

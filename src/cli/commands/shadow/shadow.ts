@@ -1,4 +1,4 @@
-import { fork } from 'node:child_process'
+import { type ChildProcess, fork } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
@@ -51,17 +51,26 @@ export async function shadow(flags: GivenFlags): Promise<number> {
   const interrupt = new Interrupt('ending the comparison')
   const comparison = new Comparison(folder, flags, { bytesMax, signal: interrupt.signal })
   try {
-    const refused = await comparison.begin()
-    if (refused !== undefined) return refused
     let sessions = 0
     const follow = (startup: Readonly<Record<string, string>>) => {
       sessions += 1
       return new FollowedSession(() => comparison.writer, sessions, startup)
     }
-    const options = { endpoints, follow, say: noteLine, certificate }
+    // After a new start, applications wait for the comparison of the tables, and are not refused.
+    let open = () => {}
+    const ready = new Promise<void>((resolve) => {
+      open = resolve
+    })
+    const options = { endpoints, follow, ready, say: noteLine, certificate }
     const proxy = await SessionProxy.listen(address, options).catch((error: unknown) => {
       throw notListening(address, error)
     })
+    const refused = await comparison.begin()
+    if (refused !== undefined) {
+      await proxy.close()
+      return refused
+    }
+    open()
     const place = addressOf({ host: address.host, port: proxy.port })
     const there = endpoints.map(addressOf)
     if (!isLoopback(address.host))
@@ -99,6 +108,7 @@ async function untilOver(ms: number | undefined, signal: AbortSignal): Promise<v
 /** The process that compares. It begins again where it has ended by a fault of goldeneye. */
 class Comparison {
   private current: TrafficWriter | undefined
+  private child: ChildProcess | undefined
   private beginnings = 0
   private isEnding = false
   private ended: Promise<number> | undefined
@@ -134,9 +144,10 @@ class Comparison {
       detached: true,
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
+    this.child = child
     // Where cores are few, the applications come first.
     if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL)
-    child.send({ flags: this.flags, traffic } satisfies ShadowTask)
+    child.send({ flags: this.flags, traffic, isAgain: this.beginnings > 1 } satisfies ShadowTask)
     const begun = new Promise<undefined>((resolve) => {
       child.on('message', (message) => message === BEGUN && resolve(undefined))
     })
@@ -158,13 +169,14 @@ class Comparison {
     if (!this.isEnding) this.current?.add('end', 0)
     this.isEnding = true
     await this.current?.close()
+    if (this.child?.connected) this.child.disconnect()
     return (await this.ended) ?? EXIT.ourBug
   }
 
   private async after(code: number, hasBegun: boolean): Promise<number> {
     if (this.isEnding || !hasBegun || this.beginnings >= BEGINNINGS_MAX) return code
     noteLine(`the comparison ended with code ${code}, and begins again; the applications go on`)
-    const refused = await this.begin()
+    const refused = await this.begin().catch(() => code)
     return refused ?? (await this.ended) ?? code
   }
 }

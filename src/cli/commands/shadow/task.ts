@@ -6,6 +6,8 @@ import type { GivenFlags } from '../flags.js'
 export interface ShadowTask {
   readonly flags: GivenFlags
   readonly traffic: TrafficPlace
+  /** An earlier process has ended by a fault, and what waited for it is lost. */
+  readonly isAgain: boolean
 }
 
 /** What it is told in turn: that the comparison has begun. */
