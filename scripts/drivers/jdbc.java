@@ -23,7 +23,9 @@ class jdbc {
   static void run(Connection c, String sql, Object... values) throws SQLException {
     try (PreparedStatement statement = c.prepareStatement(sql)) {
       for (int i = 0; i < values.length; i++) statement.setObject(i + 1, values[i]);
-      if (statement.execute()) for (ResultSet rows = statement.getResultSet(); rows.next();) rows.getObject(1);
+      if (!statement.execute()) return;
+      for (ResultSet rows = statement.getResultSet(); rows.next();)
+        for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) rows.getObject(i);
     }
   }
 

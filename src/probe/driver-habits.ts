@@ -11,6 +11,8 @@ export interface Habits {
   readonly readsFormat?: true
   /** It connects only if `server_version` is reported at start-up, with at least this number. */
   readonly versionMin?: number
+  /** It takes the version of PostgreSQL from the answer to this statement. */
+  readonly asksVersion?: string
   /** Sent first unless the server reports the time zone UTC. */
   readonly setsZone?: string
 }
@@ -21,7 +23,7 @@ const PGJDBC = { readsStatus: true, readsFormat: true, versionMin: 0 } as const
 export const HABITS: Readonly<Record<string, Habits>> = {
   psycopg: PSYCOPG,
   asyncpg: { readsSqlstate: true, versionMin: 0 },
-  SQLAlchemy: PSYCOPG,
+  SQLAlchemy: { ...PSYCOPG, asksVersion: 'select pg_catalog.version()' },
   Django: { ...PSYCOPG, versionMin: 14, setsZone: "SELECT set_config('TimeZone', 'UTC', false)" },
   pgjdbc: PGJDBC,
   HikariCP: PGJDBC,
@@ -63,4 +65,9 @@ export function objection(answer: StepRecord, right: StepRecord, habits: Habits)
   const sqlstate = SQLSTATES[expected.errorClass]
   const isOther = habits.readsSqlstate && last.sqlstate !== sqlstate
   return isOther ? `it knows this error by the SQLSTATE ${sqlstate}` : undefined
+}
+
+export function versionObjection({ outcomes: [answer] }: StepRecord): string | undefined {
+  const isRead = answer?.kind !== 'rows' || /PostgreSQL \d/.test(answer.rows[0]?.[0] ?? '')
+  return isRead ? undefined : `it looks for "PostgreSQL" and a number in ${answer.rows[0]?.[0]}`
 }

@@ -8,7 +8,7 @@ import { plural } from '../report/numbers.js'
 import { visible } from '../report/visible.js'
 import { type Sides, type TrialSettings, tryPlan } from '../trial/trial.js'
 import type { ProbeDocument } from './document.js'
-import { asRead, type Habits, isUnsent, objection } from './driver-habits.js'
+import { asRead, type Habits, isUnsent, objection, versionObjection } from './driver-habits.js'
 import type { ProbeReportHeader } from './report.js'
 
 /** What a driver was recorded to send. */
@@ -83,7 +83,8 @@ async function tried(
     if (!answer || !expected) break
     if (isUnsent(answer)) unsent = { unsent: statement, ...unsent }
     const mismatch = mismatches.find(({ stepIndex }) => stepIndex === at)
-    const because = mismatch?.summary ?? objection(answer, expected, habits)
+    const version = statement === habits.asksVersion ? versionObjection(answer) : undefined
+    const because = mismatch?.summary ?? version ?? objection(answer, expected, habits)
     if (because === undefined) continue
     const own = mismatch?.reference ?? describeOutcome(expected.outcomes.at(-1))
     const reference = postgres === undefined ? own : 'PostgreSQL answers it'

@@ -53,7 +53,8 @@ test.each([
 ])('probe drivers names those drivers that notice the fault %s', async (mutant, ...lines) => {
   const subject = ['--subject', `lab:mutant=${mutant},nodes=1`]
   const { code, stdout } = await goldeneye(newPlace(), ['probe', 'drivers', ...subject])
-  for (const line of [...lines, /^Django \S+ +fails at /m]) expect(stdout).toMatch(line)
+  for (const line of [...lines, /^SQLAlchemy \S+ +fails at select pg_catalog.version/m])
+    expect(stdout).toMatch(line)
   expect(code).toBe(1)
 })
 

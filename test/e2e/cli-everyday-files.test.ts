@@ -1,0 +1,44 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { goldeneye, newPlace } from './cli.js'
+
+async function replay(files: Readonly<Record<string, string>>) {
+  const place = newPlace()
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(place.folder, name), text)
+  return goldeneye(place, ['replay', ...Object.keys(files), '--subject', 'duckdb'])
+}
+
+const logOf = (...statements: readonly string[]) =>
+  statements.map((sql) => `2026-12-01 10:00:00.000 UTC [27] LOG:  statement: ${sql}\n`).join('')
+
+test('what drivers and frameworks send is executed, or left out and counted', async () => {
+  const { code, stdout } = await replay({
+    'app.log': logOf(
+      'SET standard_conforming_strings = on',
+      'show transaction isolation level',
+      'CREATE TABLE ponds (id serial PRIMARY KEY, about jsonb, ip inet)',
+      '/* app:pond */ BEGIN ISOLATION LEVEL READ COMMITTED',
+      "INSERT INTO ponds (about, ip) VALUES ('{}', '10.0.0.1')",
+      'COMMIT',
+      'DEALLOCATE ALL',
+    ),
+  })
+  expect(stdout).toContain('0 findings after 1 case, 5 statements (100 % executed on both)')
+  expect(stdout).toContain('1 statement, only PostgreSQL has DEALLOCATE ALL')
+  expect(code).toBe(0)
+})
+
+test('files that belong together get the command that joins them', async () => {
+  const { code, stdout } = await replay({
+    'tables.sql': 'CREATE TABLE ponds (id int);',
+    'rows.sql': 'INSERT INTO ponds VALUES (1); SELECT * FROM ponds;',
+  })
+  expect(stdout).toMatch(/as one case: cat tables\.sql rows\.sql \| .*replay -/)
+  expect(code).toBe(3)
+})
+
+test('a test file of errors that it expects is no reason to doubt the endpoint', async () => {
+  const { code } = await replay({ 'errors.test': 'statement error\nSELECT sum(1, 2)\n----\n' })
+  expect(code).toBe(0)
+})
