@@ -48,12 +48,18 @@ export function withCause(findings: readonly FindingSummary[]): readonly Finding
   return findings.filter(({ id, cause }) => causes.has(cause ?? id))
 }
 
-/** The ids of the findings that this one explains. */
-export function alsoShownAs(
+/**
+ * By what else another run knows this finding: the ids of those that it explains, of which one may name the cause there, and the
+ * answers that showed them, because an id depends on how small its case became in time.
+ */
+export function otherNames(
   { id }: FindingSummary,
   all: readonly FindingSummary[],
 ): readonly string[] {
-  return all.filter(({ cause }) => cause === id).map((one) => one.id)
+  const names = all
+    .filter((one) => (one.cause ?? one.id) === id)
+    .flatMap((one) => [one.id, ...one.answers])
+  return [...new Set(names)].filter((name) => name !== id)
 }
 
 /** Joins the events of each finding by its provisional name, then groups findings with the same fingerprint. */

@@ -6,7 +6,7 @@ import { UsageError } from '../../model/errors.js'
 import { sum } from '../case-tables.js'
 import { EVENTS_FILE } from '../event-log.js'
 import { factsSchema, type RunEvent } from '../events.js'
-import { alsoShownAs, elsewhereText, isCounted } from '../findings.js'
+import { elsewhereText, isCounted, otherNames } from '../findings.js'
 import { readEvents } from '../read-events.js'
 import { remarksOf } from '../remarks.js'
 import { of, summarize } from '../summary.js'
@@ -35,7 +35,7 @@ const runSchema = z.object({
   executedOnBoth: count,
   clientStatements: count,
   faults: count,
-  /** Those that count. `alsoAs`: the others with its cause, of which another may give it its name next time. */
+  /** Those that count. `alsoAs`: by what else the next gate knows one. */
   findings: z
     .array(z.object({ id: z.string(), title: z.string(), alsoAs: texts.optional() }))
     .readonly(),
@@ -126,7 +126,7 @@ export function gateRun(folder: string, name: string) {
     faults: sum(summary.faults, ({ faults }) => faults.filter((one) => !one.because).length),
     findings: findings
       .filter(isCounted)
-      .map((one) => ({ id: one.id, title: titleOf(one), alsoAs: alsoShownAs(one, findings) })),
+      .map((one) => ({ id: one.id, title: titleOf(one), alsoAs: otherNames(one, findings) })),
     refused: [...leftOut, ...linesOf(REFUSED)],
     open: [...linesOf(OPEN), ...elsewhere],
     hashes: {

@@ -1,4 +1,4 @@
-import { alsoShownAs, elsewhereText, isCounted } from '../findings.js'
+import { elsewhereText, isCounted, otherNames } from '../findings.js'
 import { seenKnown } from '../known.js'
 import type { RunSummary } from '../summary.js'
 import { titleOf } from '../words.js'
@@ -6,8 +6,8 @@ import { titleOf } from '../words.js'
 /** What the page over many runs needs of one: their logs do not fit into memory together. */
 export type PastRun = Readonly<ReturnType<typeof pastRun>>
 
-/** Of a case file. */
-const FINDING_LINE = /^-- finding: (\S+)/m
+/** In the header of a case file: its id, and the names of its answers. */
+const NAMES = /(?<=^-- finding: )\S+|(?<=^-- answers: .*)\w+/gm
 
 export function pastRun(summary: RunSummary, link: string) {
   const { started, reference, subject, verdict, finished, elapsedMs, totals } = summary
@@ -24,16 +24,16 @@ export function pastRun(summary: RunSummary, link: string) {
     reached: totals.features,
     /** How many cases each has had. */
     workloads: new Map(summary.workloads.map(({ workload, cases }) => [workload, cases])),
-    /** The ids of findings that it shows and that do not count. */
+    /** The names of findings that it shows and that do not count. */
     accepted: [
       ...summary.findings.filter(elsewhereText).map(({ id }) => id),
-      ...seenKnown(summary.known).flatMap((one) => FINDING_LINE.exec(one.case ?? '')?.[1] ?? []),
+      ...seenKnown(summary.known).flatMap((one) => one.case?.match(NAMES) ?? []),
     ],
     findings: summary.findings.filter(isCounted).map((finding) => ({
       id: finding.id,
       title: titleOf(finding),
       isFlaky: finding.status === 'flaky',
-      alsoAs: alsoShownAs(finding, summary.findings),
+      alsoAs: otherNames(finding, summary.findings),
       seen: finding.seen,
     })),
   }

@@ -22,15 +22,17 @@ export function trendsIn(runs: readonly PastRun[]): readonly FindingTrend[] {
 }
 
 function trendOf({ id, title }: { id: string; title: string }, runs: readonly PastRun[]) {
+  const all = runs.flatMap(({ findings }) => findings.filter((one) => one.id === id))
+  const names = new Set([id, ...all.flatMap(({ alsoAs }) => alsoAs)])
   const foundIn = (run: PastRun) =>
-    run.findings.find((one) => one.id === id || one.alsoAs.includes(id))
+    run.findings.find((one) => [one.id, ...one.alsoAs].some((name) => names.has(name)))
   const cases = runs.flatMap((run) =>
     (foundIn(run)?.seen ?? []).map((one) => ({ ...one, seed: run.seed })),
   )
   const sights = runs.map((run): Sight => {
     const finding = foundIn(run)
     if (finding) return finding.isFlaky ? 'flaky' : 'seen'
-    if (run.accepted.includes(id)) return 'accepted'
+    if (run.accepted.some((name) => names.has(name))) return 'accepted'
     // With the same seed, a shorter run may have ended before all cases that show it.
     const own = cases.filter(({ seed }) => seed === run.seed)
     const couldShow =

@@ -72,3 +72,16 @@ test('a cause under the name of another of its findings is neither new nor gone'
   })
   expect(historyText([named('a', 'b'), named('b', 'a')])).toBe('findings: 2 old in 2 runs')
 })
+
+test('nor is a finding with the same answers, whose case became smaller this time', () => {
+  const runOf = (id: string) => {
+    const events = syntheticRun().map((event) =>
+      event.type === 'finding-closed'
+        ? { ...event, id: `${event.id}${id}`, answers: event.id }
+        : event,
+    )
+    return pastRun(summarize(events), '')
+  }
+  expect(historyText([runOf('a'), runOf('b')])).not.toMatch(/new|gone/)
+  expect(runOf('a').findings[0]?.alsoAs).toEqual([past.findings[0]?.id])
+})

@@ -15,6 +15,8 @@ import type { GivenFlags } from '../flags.js'
 export async function reportHistory(named: string | undefined, flags: GivenFlags): Promise<number> {
   const folder = named ?? reportsFolder(flags)
   const runs = runsIn(folder).flatMap((run) => readPast(run, folder))
+  // The folder of a merged run is younger than the run.
+  runs.sort((one, other) => one.startedAt.localeCompare(other.startedAt))
   if (runs.length === 0)
     throw new UsageError(
       `there are no runs in ${folder}`,
