@@ -65,16 +65,16 @@ export class Causes {
     const { plan } = finding.case
     const id = this.causeOf(finding, smallest)
     const isOfAnyValue = smallest.kind === 'value' && selectsValue(plan, smallest)
-    const ofValue = valueFaults(plan, smallest)
+    const alike = mannerOf(first) || symptomOf(first)
     this.explain(id, [
       finding.id,
       formOf(first),
       formOf(smallest),
       (isOfAnyStatement(smallest) || isOfAnyValue) && symptomOf(smallest),
       (isOfAnyValue || !smallest.uses?.length) && alwaysOf(smallest),
-      ...ofValue,
+      ...valueFaults(plan, smallest),
       ownVerbOf(smallest),
-      ofValue.length === 0 && this.count(first, id) >= SAME_IN_A_ROW && symptomOf(first),
+      !isUnsent(plan, smallest) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
     if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest)
     return id
@@ -127,11 +127,10 @@ export class Causes {
     return rules.find(({ needs }) => [...needs].every((one) => there.has(one)))?.id
   }
 
-  private count(key: DifferenceKey, id: string): number {
-    const symptom = symptomOf(key)
-    const last = this.inARow.get(symptom)
+  private count(look: string, id: string): number {
+    const last = this.inARow.get(look)
     const times = last?.id === id ? last.times + 1 : 1
-    this.inARow.set(symptom, { id, times })
+    this.inARow.set(look, { id, times })
     return times
   }
 }
@@ -147,7 +146,7 @@ function isFleeting({ reduction, status, case: { plan } }: FoundCase): boolean {
 /** How it looks in any statement. A value that is wrong by itself is wrong inside of a list, too. */
 function symptomsOf(key: DifferenceKey): readonly Look[] {
   const alone = { ...key, shows: key.shows.replace(/(?: in [A-Z]+)+:/, ':') }
-  return [symptomOf(key), symptomOf(alone), alwaysOf(key), silenceOf(key)]
+  return [symptomOf(key), symptomOf(alone), mannerOf(key), alwaysOf(key), silenceOf(key)]
 }
 
 /** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not. */
@@ -165,28 +164,36 @@ function familyOf({ kind, shows }: DifferenceKey): Look {
   return `family: ${isOfContents ? 'contents' : kind}`
 }
 
+/** How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. */
+function mannerOf({ kind, shows }: DifferenceKey): Look {
+  const how = shows.replace(/^.*: /, '')
+  return kind === 'value' && !VAGUE.test(how) && `manner: ${how}`
+}
+
+const VAGUE =
+  /^(?:another|misread|NULL became|(?:a value|empty) became no value|a value became NULL)/
+
 /** What a server does wrong with values of more types than this one, or with all of this type. Empty unless a value is only selected. */
 function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   if (!selectsValue(plan, key)) return []
   const { kind, shows, types } = key
   // It has one way to fail at what it cannot send. It may have another for prepared statements, and for COPY.
   const way = statementsOf(plan)[0]?.delivery.replace(/prepared|pipeline/, 'extended')
-  if (silenceOf(key) || kind === 'row-count' || OWN_ERROR.test(shows))
-    return [`unsent: ${kind} ${way}`]
+  if (isUnsent(plan, key)) return [`unsent: ${kind} ${way}`]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
   const type = `type: ${types
     .join()
     .replace(/\(.*\)/s, '')
     .replace(/\[.*/, '[]')}`
-  if (kind === 'type') return [!/ oid (?:25|1043)$/.test(shows) && type]
-  // Types share the code that drops a fraction or forgets infinity.
-  const how = shows.replace(/^.*: /, '')
-  return kind === 'value'
-    ? [how.endsWith('no value') && type, !VAGUE.test(how) && `how: ${how}`]
-    : []
+  const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
+  const manner = mannerOf(key)
+  return [isMistaken && type, manner && `${manner}, alone`]
 }
 
-const VAGUE = /^(?:another|misread|(?:a value|empty) became no value)/
+function isUnsent(plan: Plan, key: DifferenceKey): boolean {
+  const isSilent = isUnanswered({ mismatch: key.kind }) || key.kind === 'row-count'
+  return selectsValue(plan, key) && (isSilent || OWN_ERROR.test(key.shows))
+}
 
 const OWN_ERROR = /^error (?:other|internal|not-implemented) where rows was right$/
 
