@@ -147,10 +147,6 @@ test('a run that goes on is not its own baseline', TIMEOUT, async () => {
 })
 
 test.each(['merge', 'history'])('report %s refuses a file', async (verb) => {
-  const { code, stderr } = await goldeneye(placeWithConfig(), [
-    'report',
-    verb,
-    'goldeneye.config.mjs',
-  ])
+  const { code, stderr } = await alone(placeWithConfig(), ['report', verb, 'goldeneye.config.mjs'])
   expect([code, stderr]).toEqual([2, expect.stringContaining('there are no runs')])
 })
