@@ -181,7 +181,7 @@ function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const way = statementsOf(plan)[0]?.delivery.replace(/prepared|pipeline/, 'extended')
   if (isUnsent(plan, key)) return [`unsent: ${kind} ${way}`]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
-  const type = `type: ${types
+  const type = `type: ${way} ${types
     .join()
     .replace(/\(.*\)/s, '')
     .replace(/\[.*/, '[]')}`

@@ -1,5 +1,6 @@
 import type { Cell, Column, Row, Rows } from '../../model/outcome.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
+import { isAsciiType } from '../../types/sql-types.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { textReader } from '../../values/postgres/from-pg-text.js'
 import { DecodeError, duckTypeOfOid, wireCanonical } from '../../values/postgres/wire-canonical.js'
@@ -15,14 +16,20 @@ export function retyped(reference: Rows, subject: Rows, index: number): Rows {
   const same = valuesByForm(reference.rows, index, wanted)
   const mark = (cell: string) => `not ${typeNameOf(wanted)}: ${cell}`
   const rows = subject.rows.map((row: Row): Row => {
-    const cell = row[index] ?? null
-    if (cell === null) return row
+    const sent = row[index] ?? null
+    if (sent === null) return row
+    const cell = isReadAsBytes(told) ? Buffer.from(sent, 'latin1').toString('utf8') : sent
     const read = asWanted(cell, wanted)
     const forms = [`text ${read}`, ...formsOf(canonical(cell, told), told)]
     const found = forms.map((form) => same.get(form))
     return row.with(index, found.find((value) => value !== undefined) ?? read ?? mark(cell))
   })
   return { ...subject, columns: subject.columns.with(index, { ...told, type: wanted.type }), rows }
+}
+
+/** A text under the OID of a number was read with a character for each byte. */
+function isReadAsBytes({ type }: Column): boolean {
+  return type.kind === 'pg' && type.format !== 'binary' && isAsciiType(type.oid)
 }
 
 /** The cell read as the reference's type: under the OID of text, PostgreSQL's `t` is still a BOOLEAN. */

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { retyped } from '../../../src/findings/masks/retyped.js'
+import type { DeclaredType, Rows } from '../../../src/model/outcome.js'
+
+const rows = (type: DeclaredType, cell: string): Rows => ({
+  kind: 'rows',
+  columns: [{ name: 'v', type }],
+  rows: [[cell]],
+})
+
+test.each([
+  ['é𝄞', 'é𝄞'],
+  ['è', 'è'],
+])('a text that is described as int8 keeps its letters: %s', (sent, read) => {
+  const right = rows({ kind: 'duckdb', name: 'VARCHAR' }, 'é𝄞')
+  const told = rows({ kind: 'pg', oid: 20, modifier: -1 }, Buffer.from(sent).toString('latin1'))
+  expect(retyped(right, told, 0).rows).toEqual([[read]])
+})
