@@ -18,17 +18,18 @@ async function needsOn(target: PgTarget): Promise<Needs> {
   }
 }
 
-/** PostgreSQL is what DuckLake keeps catalogs in, so it has everything. */
+/** PostgreSQL is what DuckLake keeps catalogs in, so it has everything but long names. */
 export function ducklakeFitness(postgres: Postgres): void {
   test('nothing is missing, and the probe of a missing table fails its transaction', async () => {
     const needs = await needsOn(await openTarget(postgres))
     expect(needs.filter(({ state }) => state === 'missing')).toEqual([])
     expect(needs.filter(({ state }) => state === 'other').map(({ seen }) => seen)).toEqual([
       'fails its transaction, as in PostgreSQL',
+      expect.stringContaining('older ones cannot read those that they have inlined'),
     ])
     expect(conclusions(needs)).toEqual([
       'fit for commits: nothing is missing of 11 needs',
-      "fit for 'ducklake:postgres:...': nothing is missing of 14 needs",
+      "fit for 'ducklake:postgres:...': nothing is missing of 15 needs",
     ])
   })
 
@@ -47,7 +48,7 @@ export function ducklakeFitness(postgres: Postgres): void {
       'pg_enum: 42501 permission denied for table pg_enum',
     ])
     expect(conclusions(needs)[1]).toBe(
-      "fit for 'ducklake:postgres:...' only after SET pg_use_information_schema_introspection = true: 2 of 14 needs are missing without it",
+      "fit for 'ducklake:postgres:...' only after SET pg_use_information_schema_introspection = true: 2 of 15 needs are missing without it",
     )
   })
 }

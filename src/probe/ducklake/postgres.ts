@@ -30,6 +30,9 @@ FROM information_schema.columns JOIN information_schema.schemata ON table_schema
 WHERE table_schema = '\${schema}' AND table_name = 'ge_snapshot'`,
 }
 
+/** Two names that begin with this are one to a server that cuts them. */
+const LONG = 'c'.repeat(63)
+
 const TEMPORARY = (name: string) =>
   `CREATE LOCAL TEMPORARY TABLE ${name} (a BIGINT, place VARCHAR) ON COMMIT DROP`
 
@@ -130,6 +133,14 @@ const NEEDS: readonly ExtensionNeed[] = [
       'SELECT a FROM ge_copied WHERE a = 7 AND place IS NULL',
     ],
     rowsMin: 1,
+  },
+  {
+    what: 'names over 63 bytes',
+    consequence: 'inlined rows of a table with such a column cannot be read',
+    asks: [`SELECT ${LONG}2 FROM (SELECT 1 AS ${LONG}1, 2 AS ${LONG}2) AS t`],
+    rowsMin: 1,
+    instead:
+      'newer clients inline no rows of a table with such a column, and older ones cannot read those that they have inlined',
   },
   {
     what: 'DISCARD ALL',

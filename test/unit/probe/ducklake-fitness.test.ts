@@ -39,9 +39,10 @@ async function fitnessWith(...mutants: readonly MutantName[]) {
 test('what the extension can do without is not missing: the lab has no to_regclass and is fit', async () => {
   const { needs } = await fitnessWith()
   expect(needs.find(({ what }) => what === 'to_regclass')).toMatchObject({ state: 'other' })
+  expect(needs.find(({ what }) => what.includes('63'))).toMatchObject({ state: 'there' })
   expect(conclusions(needs)).toEqual([
     'fit for commits: nothing is missing of 11 needs',
-    "fit for 'ducklake:postgres:...': nothing is missing of 14 needs",
+    "fit for 'ducklake:postgres:...': nothing is missing of 15 needs",
   ])
 })
 
@@ -50,5 +51,5 @@ test('without COPY, tables can be read after a setting, and not be updated', asy
   const text = fitnessText(fitness, { name: 'lab', version: 'v1' }, false)
   expect(text).toContain('unless  the client runs SET pg_use_text_protocol = true')
   expect(text).toContain('✗ COPY FROM STDIN')
-  expect(text).toContain("not fit for 'ducklake:postgres:...': 2 of 14 needs are missing")
+  expect(text).toContain("not fit for 'ducklake:postgres:...': 2 of 15 needs are missing")
 })
