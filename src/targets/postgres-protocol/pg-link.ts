@@ -1,6 +1,7 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import { lateAnswer, type Outcome, type Unknown } from '../../model/outcome.js'
 import { withoutSecret } from '../../model/secret.js'
+import { splitStatements } from '../../sql/split.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { hangUp } from './connection/limits.js'
 import type { CancelKey } from './connection/log-in.js'
@@ -42,6 +43,13 @@ class StatementTimers {
 
 /** Milliseconds after which a cancel that a plan wants is requested again. */
 const CANCEL_AGAIN_MS = 500
+/** An answer that keeps coming may take this many time limits. Then it is one without end. */
+const LIMITS_MAX = 10
+/** A server may say nothing until all statements of a text are done, so a text gets a time limit for each so many. */
+const STATEMENTS_IN_LIMIT = 200
+
+const hasMore = ({ text }: WireStatement, count: number) => splitStatements(text).length > count
+
 /** Bind counts its parameters in two bytes. */
 const PARAMETERS_MAX = 65_535
 
@@ -82,7 +90,7 @@ export class PgLink {
     return this.started.connection.notices.map((notice) => withoutSecret(notice, password, []))
   }
 
-  /** After `timeoutMs` the statement is cancelled; if it does not stop, the connection is cut. Never throws. */
+  /** When no more of the answer has come for `timeoutMs`, the statement is cancelled; if it does not stop, the connection is cut. Never throws. */
   run(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
     const reply = this.last.then(async () =>
       withoutPassword(await this.runAlone(statement, limits), statement, this.settings),
@@ -104,7 +112,14 @@ export class PgLink {
       late = lateAnswer(limits)
       this.giveUp(timers, late.detail, limits)
     }
-    timers.after(limits.timeoutMs, tooLate)
+    const wait = (round: number, before: number) =>
+      timers.after(limits.timeoutMs, () => {
+        const { progress } = this.started.connection
+        const isBusy = progress > before || hasMore(statement, round * STATEMENTS_IN_LIMIT)
+        if (isBusy && round < LIMITS_MAX) wait(round + 1, progress)
+        else tooLate()
+      })
+    wait(1, 0)
     limits.signal?.addEventListener('abort', tooLate, { once: true })
     const cancelAfterMs = statement.wire?.cancelAfterMs
     if (cancelAfterMs !== undefined)

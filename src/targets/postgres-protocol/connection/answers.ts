@@ -83,6 +83,11 @@ export class Answers {
     return this.owed.length === 0
   }
 
+  /** Grows with every row and every statement that is done. */
+  get progress(): number {
+    return this.bytes + this.outcomes.length
+  }
+
   /** Takes one message and returns what to send because of it. Throws WireViolation and TooLarge. */
   take(frame: BufferedMessage): Buffer | undefined {
     if (frame.type === DATA_ROW) return this.takeRow(frame)

@@ -67,6 +67,11 @@ export class WireConnection {
     return this.bytesReceived
   }
 
+  /** Grows while the answer to the running script comes. Notices do not count. */
+  get progress(): number {
+    return this.exchange?.answers.progress ?? 0
+  }
+
   /** Sends a script, one at a time. There is always a reply: an answer that did not come is an `unknown` outcome. */
   ask({ bytes, owed, copyData }: MessageBatch): Promise<WireReply> {
     const stray = this.stray

@@ -1,0 +1,57 @@
+import type { Socket } from 'node:net'
+import { setImmediate as turn } from 'node:timers/promises'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import {
+  complete,
+  dataRow,
+  linesOf,
+  linkTo,
+  message,
+  ready,
+  rowDescription,
+  run,
+  startBackend,
+} from './backend.js'
+
+const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
+const NOTHING = Buffer.alloc(0)
+
+/** Sends a text, and lets one time limit pass after each piece of the answer. Gives what the client makes of it. */
+async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buffer) {
+  let server: Socket | undefined
+  const backend = await startBackend((_type, _body, socket) => {
+    server = socket
+    return undefined
+  })
+  const link = await linkTo(backend)
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const reply = run(link, { text }, LIMITS)
+  while (!server) await turn()
+  for (const [at, piece] of pieces.entries()) {
+    // The notice tells when the client has read the piece.
+    server.write(Buffer.concat([piece, message('N', `SNOTICE\0Mpiece ${at}\0\0`)]))
+    while (!link.notices.some((one) => one.includes(`piece ${at}`))) await turn()
+    vi.advanceTimersByTime(LIMITS.timeoutMs)
+  }
+  server.write(Buffer.concat([end, ready()]))
+  return { lines: linesOf(await reply), cancels: backend.cancels }
+}
+
+test('rows that keep coming are no hang, however long they take together', async () => {
+  const pieces = [Buffer.concat([rowDescription(['v']), dataRow('a')]), dataRow('b'), dataRow('c')]
+  const said = await answeredSlowly('SELECT v FROM t', pieces, complete('SELECT 3'))
+  expect(said).toEqual({ lines: ['SELECT [["a"],["b"],["c"]]'], cancels: 0 })
+})
+
+test('notices alone are no answer', async () => {
+  const { cancels } = await answeredSlowly('CHECKPOINT', [NOTHING], complete('CHECKPOINT'))
+  expect(cancels).toBe(1)
+})
+
+test('a thousand statements in one text may take longer than one', async () => {
+  const tags = Buffer.concat(Array.from({ length: 1000 }, () => complete('UPDATE 1')))
+  const text = 'UPDATE t SET v = 1;'.repeat(1000)
+  const { lines, cancels } = await answeredSlowly(text, [NOTHING, NOTHING, NOTHING], tags)
+  expect([lines.length, cancels]).toEqual([1000, 0])
+})
