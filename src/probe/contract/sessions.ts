@@ -50,6 +50,7 @@ export const SESSIONS: FeatureExamples = {
   'SET SESSION': {
     sql: "SET SESSION default_null_order = 'nulls_first'",
     shows: 'SELECT v FROM (VALUES (1), (NULL)) AS t(v) ORDER BY v',
+    undo: ['RESET SESSION default_null_order'],
   },
   'SET TimeZone': {
     sql: TOKYO,
@@ -62,7 +63,11 @@ export const SESSIONS: FeatureExamples = {
     sql: 'SET search_path = sales',
     shows: SCHEMA,
   },
-  'SET VARIABLE': { sql: 'SET VARIABLE answer = 42', shows: ANSWER },
+  'SET VARIABLE': {
+    sql: 'SET VARIABLE answer = 42',
+    shows: ANSWER,
+    undo: ['RESET VARIABLE answer'],
+  },
   'RESET VARIABLE': {
     setup: ['SET VARIABLE answer = 42'],
     sql: 'RESET VARIABLE answer',
