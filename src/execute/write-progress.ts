@@ -14,6 +14,9 @@ const DONE: Outcome = { kind: 'done', affected: undefined }
 /** How long a cluster may take to elect a leader and to let clients write again. */
 const WRITES_WITHIN_MS = 120_000
 
+/** After so many answers for each client without one acknowledged write, the endpoint takes none. A commit to a lake has fifty. */
+const ANSWERS_IN_VAIN_MAX = 200
+
 /** Counts the writes of clients that run at once, for those that wait for them. */
 export class WriteProgress {
   /** The sessions that wait for an answer: to a write, or to a read that a paused node would keep for long. */
@@ -21,10 +24,12 @@ export class WriteProgress {
   private readonly writing = new Set<string>()
   private readonly decisive = new DecisiveStatements()
   private readonly waiting = new Set<Waiting>()
+  private answers = 0
+  private hasWritten = false
 
   constructor(private clients: number) {}
 
-  /** Resolves with an error where the other clients end before, or write nothing for too long. */
+  /** Resolves with an error where the other clients end before, cannot write at all, or write nothing for too long. */
   until({ writes, count }: { readonly writes: Waiting['writes']; readonly count: number }) {
     return new Promise<Outcome>((resolve) => {
       const end = (outcome: Outcome) => {
@@ -52,7 +57,12 @@ export class WriteProgress {
   answered(session: string, statement: Statement, reply: Reply): void {
     this.asking.delete(session)
     this.decisive.answered(session, statement, reply)
-    if (this.writing.delete(session) && reply.outcomes.every(isSuccess)) this.count('acknowledged')
+    this.answers += 1
+    if (this.writing.delete(session) && reply.outcomes.every(isSuccess)) {
+      this.hasWritten = true
+      this.count('acknowledged')
+    } else if (!this.hasWritten && this.answers > ANSWERS_IN_VAIN_MAX * this.clients)
+      for (const { end } of this.waiting) end(failure('the endpoint acknowledges no write'))
   }
 
   clientEnded(): void {
