@@ -56,7 +56,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { summary, subject } = finding.mismatch
     // The connection may be there still, and the database behind it not.
     return subject.includes('(crash)')
-      ? `${summary}: ${statementOf(finding)}`
+      ? `${summary}: ${statementOf(finding) || 'a statement'}`
       : `the connection is closed${during(finding)}`
   },
   hang: (finding) => `no answer comes${during(finding)}`,
@@ -67,7 +67,7 @@ const WORDS: Readonly<Record<string, Words>> = {
       return `an error comes${during(finding)}: ${mismatch.subject.replace(/^error /, '')}`
     if (mismatch.reference.startsWith('error '))
       return `no error comes${atStatement(finding)}, and right is ${mismatch.reference}`
-    return `${mismatch.summary}: ${statementOf(finding)}`
+    return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
   },
   status: (finding) =>
     `drivers are told the wrong state of the transaction${atStatement(finding)}: ${finding.mismatch.summary.replace('the transaction is', 'it is')}`,
@@ -84,7 +84,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { summary, subject } = finding.mismatch
     // A message that can be read may still say something wrong.
     if (!subject.includes('bytes ')) return undefined
-    const kind = statementKind(stepOf(finding)?.text ?? finding.statement ?? '')
+    const kind = statementKind(statementOf(finding))
     if (kind === 'COPY' && summary.includes("type 'Z'"))
       return 'COPY FROM STDIN loads nothing: the endpoint ends the command before a client can send its rows'
     if (summary.includes('COPY TO STDOUT that has not begun'))
@@ -130,7 +130,7 @@ function during(finding: Headlined): string {
 function atStatement(finding: Headlined): string {
   const { delivery } = stepOf(finding) ?? {}
   const way = delivery === undefined ? '' : ` with the delivery ${delivery}`
-  const text = (stepOf(finding)?.text ?? finding.statement)?.trim()
+  const text = statementOf(finding)
   return text ? ` at ${clip(text, STATEMENT_LENGTH_MAX)}${way}` : ''
 }
 
@@ -149,6 +149,8 @@ function stepOf({ mismatch, steps = [] }: Headlined): EventStep | undefined {
   return steps[mismatch.stepIndex ?? steps.length - 1]
 }
 
+/** Empty where it is not known. A driver sends PostgreSQL's words, whatever the reference is asked in their place. */
 function statementOf(finding: Headlined): string {
-  return (stepOf(finding)?.text ?? finding.statement)?.trim() ?? 'a statement'
+  const { text = finding.statement ?? '', driver } = stepOf(finding) ?? {}
+  return (driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text).trim()
 }

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { type Headlined, headlineOf } from '../../../src/report/headline.js'
+
+function headline(mismatch: Partial<Headlined['mismatch']>, step: object, more: object = {}) {
+  const sides = { reference: '', subject: '' }
+  return headlineOf({
+    mismatch: { summary: '', stepIndex: 0, ...sides, ...mismatch } as Headlined['mismatch'],
+    steps: [{ session: 'a', text: '', ...sides, ...step }],
+    ...more,
+  })
+}
+
+test('a text that clients misread is shown beside its value', () => {
+  const summary = '(true) became (not BOOLEAN (psycopg reads False): true)'
+  const sighting = {
+    skeleton: 'SELECT VARCHAR::BOOLEAN',
+    types: ['BOOLEAN'],
+    shows: 'BOOLEAN: misread by clients',
+  }
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
+    'clients misread values of type BOOLEAN: true is sent as true (psycopg reads False)',
+  )
+})
+
+test('a lost connection names the statement and the way in which it was sent', () => {
+  const step = { text: 'SELECT 1', delivery: 'extended results=binary' }
+  expect(headline({ mismatch: 'crash' }, step)).toBe(
+    'the connection is closed at SELECT 1 with the delivery extended results=binary',
+  )
+})
+
+test('a finding of a driver names what the driver has sent', () => {
+  const step = { driver: 'pgx 5', text: "SELECT 1\n-- in PostgreSQL's words:\nDISCARD ALL" }
+  expect(headline({ mismatch: 'outcome', subject: 'error parser' }, step)).toBe(
+    'pgx 5 is affected: an error comes at DISCARD ALL: parser',
+  )
+})
