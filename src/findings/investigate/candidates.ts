@@ -1,6 +1,7 @@
 import type { Case } from '../../model/case.js'
+import { gravityOf } from '../../model/gravity.js'
 import type { History } from '../../model/history.js'
-import type { Plan } from '../../model/plan.js'
+import { type Plan, statementsOf } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import type { CandidateResult, StillFails } from '../../reduce/search.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -31,6 +32,7 @@ export interface CandidateCounts {
 export type MismatchTrial = Pick<FoundMismatch, 'trial' | 'mismatch'>
 
 export interface CandidateSettings {
+  readonly original: Case
   readonly signature: MismatchSignature
   readonly oracles: readonly Oracle[]
   readonly settings: TrialSettings
@@ -68,7 +70,7 @@ export function candidateRunner(
   const ask = async (candidate: Case, worker: number): Promise<CandidateResult> => {
     const sides = lanes[worker] as Sides
     const reference = await runReference(candidate.plan, sides, options)
-    const refused = refusal(candidate.plan, reference, options.signature)
+    const refused = refusal(candidate.plan, reference, options)
     tiers[refused === undefined ? 'subject' : 'reference'] += 1
     if (refused !== undefined) return { fails: false, instead: refused }
     const answer = await askSubject(candidate.plan, { reference, sides }, options)
@@ -81,8 +83,22 @@ export function candidateRunner(
 
 const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run any more' }
 
-function refusal(plan: Plan, reference: History, signature: MismatchSignature): string | undefined {
+/** A list of databases, schemas or tables that is not limited to those of the case. Any two servers have other ones. */
+function listsWholeServer(plan: Plan): boolean {
+  const lists =
+    /\b(?:duckdb_(?:databases|schemas|tables|views|columns)|information_schema|pg_catalog)\b/i
+  return statementsOf(plan).some(({ sql }) => lists.test(sql) && !sql.includes('${'))
+}
+
+function refusal(
+  plan: Plan,
+  reference: History,
+  { signature, original }: CandidateSettings,
+): string | undefined {
   if (isAbsent(reference.target)) return undefined
+  const isOfRows = gravityOf(signature.mismatch) === gravityOf('value')
+  if (isOfRows && listsWholeServer(plan) && !listsWholeServer(original.plan))
+    return 'it lists what else the server has'
   const anew = failsAnew(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)
   if (mayShow(plan, reference, signature)) return undefined

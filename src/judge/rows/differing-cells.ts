@@ -2,6 +2,7 @@ import type { Outcome, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { comparableRows } from './cells.js'
 import { diffRows } from './row-diff.js'
+import { inSentFormats } from './sent-formats.js'
 
 const PARTNERS_MAX = 200
 
@@ -13,6 +14,13 @@ export function differingCells(
 ) {
   if (reference?.kind !== 'rows' || subject?.kind !== 'rows') return []
   if (reference.columns.length !== subject.columns.length) return []
+  // Beside a wrong value, a column that only came in the wrong format is not the one that is meant.
+  const sent = inSentFormats(subject, reference.columns)
+  const wrong = sent === subject ? [] : firstCells(reference, sent, types)
+  return wrong.length > 0 ? wrong : firstCells(reference, subject, types)
+}
+
+function firstCells(reference: Rows, subject: Rows, types: Profile['types']) {
   const both = comparableRows(reference, subject, types)
   const diff = diffRows(both.reference, both.subject, false)
   if (diff.kind !== 'content') return []

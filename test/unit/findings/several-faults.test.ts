@@ -93,3 +93,13 @@ SELECT DATE '2024-01-02';`
   const { cases, causes } = await lookedInto(text, lie)
   expect([cases.length, causes]).toEqual([2, 2])
 })
+
+test('a smallest case lists only what the case has made, because any two servers differ in the rest', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER);
+SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema}';`
+  const listsNothing: Lie = (sql, outcome) =>
+    /information_schema/.test(sql) && outcome.kind === 'rows' ? { ...outcome, rows: [] } : undefined
+  const { cases } = await lookedInto(text, listsNothing)
+  expect(cases).toEqual([expect.stringMatching(/information_schema.*\$\{schema\}/)])
+})
