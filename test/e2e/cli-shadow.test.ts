@@ -1,13 +1,14 @@
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
+import { startPostgres } from '../postgres/server.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectMistake, goldeneye, newPlace, type Place, start, until } from './cli.js'
 
 /** A shadow in front of a server, once applications can connect. */
-async function shadowing(place: Place, server: number, candidate: string) {
+async function shadowing(place: Place, server: number, candidate: string, more: string[] = []) {
   const to = `postgres://app@127.0.0.1:${server}/shop`
   const args = ['shadow', '--listen', '127.0.0.1:0', '--to', to, '--compare', candidate]
-  const running = start(place, args)
+  const running = start(place, [...args, ...more])
   const port = await until(
     running,
     () => /connect to 127\.0\.0\.1:(\d+)/.exec(running.printed())?.[1],
@@ -15,8 +16,8 @@ async function shadowing(place: Place, server: number, candidate: string) {
   return { running, port: Number(port) }
 }
 
-async function connected(port: number): Promise<pg.Client> {
-  const client = new pg.Client({ host: '127.0.0.1', port, user: 'app', database: 'shop' })
+async function connected(port: number, database = 'shop'): Promise<pg.Client> {
+  const client = new pg.Client({ host: '127.0.0.1', port, user: 'app', database })
   client.on('error', () => undefined) // The shadow ends its connections.
   await client.connect()
   onTestFinished(() => client.end().catch(() => undefined))
@@ -59,9 +60,13 @@ test('a candidate that answers otherwise is told once, without the values of the
   const mutant = 'lab:nodes=1,mutant=decimal-zeros-lost'
   const { running, port } = await shadowing(place, today, mutant)
   await useIt(port)
+  const client = await connected(port)
+  for (let id = 4; id < 10; id += 1)
+    await client.query('SELECT price FROM item WHERE id = $1', [id])
   running.kill('SIGINT')
   const { code, stdout } = await running.ended
   expect(stdout).toContain('1 finding after 1 case')
+  expect(stdout).toContain('shows in 7 statements')
   expect(stdout).toMatch(/confirmed 2\/2/)
   expect(stdout).not.toContain('5.5')
   expect(code).toBe(1)
@@ -83,4 +88,92 @@ test('a candidate that is not there, and one that is the server itself', async (
     says: '--sample 0% is no share',
     next: '--sample 10%',
   })
+})
+
+test('other rows are found, also after a client has left', async () => {
+  const [today, candidate] = [await startServer(), await startServer()]
+  const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
+  for (const { port } of [today, candidate])
+    await (await connected(port)).query('CREATE TABLE item AS SELECT 1 AS id')
+  const { running, port } = await shadowing(newPlace(), today.port, url)
+  await (await connected(candidate.port)).query('UPDATE item SET id = 2')
+  await (await connected(port)).end()
+  await (await connected(port)).query('SELECT id FROM item')
+  running.kill('SIGINT')
+  const { stdout } = await running.ended
+  expect(stdout).toContain('1 finding after 1 case')
+  expect(stdout).toContain("today's server is wrong, or has other ones")
+})
+
+test('a candidate that is away in the end is not waited for', async () => {
+  const [today, candidate] = [await startServer(), await startServer()]
+  const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
+  const { running, port } = await shadowing(newPlace(), today.port, url)
+  await candidate.stop()
+  await useIt(port)
+  running.kill('SIGINT')
+  const { stdout } = await running.ended
+  expect(stdout).toContain('0 findings')
+  expect(stdout).toContain('26 statements, the comparison was ended before the candidate came')
+})
+
+const MADE_BY_SERVER = `CREATE SEQUENCE numbers;
+CREATE TABLE doc (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), n INT DEFAULT nextval('numbers'), born TIMESTAMPTZ DEFAULT now());
+CREATE TABLE page (doc UUID REFERENCES doc, seen TIMESTAMPTZ);
+CREATE VIEW latest AS SELECT max(seen) AS moment FROM page`
+
+/** A PostgreSQL with the databases shop and copy, which have the same tables. */
+async function twoDatabases(tables: string, skip: (reason: string) => never) {
+  const postgres = await startPostgres({ rules: ['host all app 127.0.0.1/32 trust'] })
+  if ('reason' in postgres) return skip(postgres.reason)
+  onTestFinished(() => postgres.stop())
+  const { host, port, user, database } = postgres.settings
+  const owner = new pg.Client({ host, port, user, database })
+  await owner.connect()
+  await owner.query('CREATE ROLE app LOGIN SUPERUSER')
+  for (const name of ['shop', 'copy']) {
+    await owner.query(`CREATE DATABASE ${name}`)
+    await (await connected(port, name)).query(tables)
+  }
+  await owner.end()
+  const url = `postgres://app@127.0.0.1:${port}/copy`
+  const shadow = () => shadowing(newPlace(), port, url, ['--reference', 'none'])
+  return { copy: await connected(port, 'copy'), shadow }
+}
+
+test('what a server makes by itself is carried over, or not compared', async ({ skip }) => {
+  const { copy, shadow } = await twoDatabases(MADE_BY_SERVER, skip)
+  await copy.query("SELECT setval('numbers', 70)")
+  const { running, port } = await shadow()
+  const client = await connected(port)
+  const made = 'SELECT id, n, born::TEXT FROM doc'
+  const { rows } = await client.query('INSERT INTO doc DEFAULT VALUES RETURNING *')
+  await client.query('INSERT INTO page VALUES ($1, now())', [rows[0].id])
+  for (const read of ['* FROM page', '* FROM latest', 'seen::TEXT AS t FROM page'])
+    await client.query(`SELECT ${read}`)
+  const today = await client.query(made)
+  running.kill('SIGINT')
+  const { stdout } = await running.ended
+  expect(stdout).toContain('0 findings')
+  expect(stdout).toMatch(/random values or numbers: page\.seen$/m)
+  expect((await copy.query(made)).rows).toEqual(today.rows)
+})
+
+test('a candidate whose disk is full gets the transaction again', async ({ skip }) => {
+  const { copy, shadow } = await twoDatabases(
+    'CREATE TABLE a (n INT); CREATE TABLE b (n INT)',
+    skip,
+  )
+  await copy.query(`CREATE SEQUENCE tries;
+CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql AS
+$$BEGIN IF nextval('tries') < 3 THEN RAISE disk_full; END IF; RETURN NEW; END$$;
+CREATE TRIGGER fill BEFORE INSERT ON b FOR EACH ROW EXECUTE FUNCTION fill()`)
+  const { running, port } = await shadow()
+  const client = await connected(port)
+  for (const sql of ['BEGIN', 'INSERT INTO a VALUES (1)', 'INSERT INTO b VALUES (2)', 'COMMIT'])
+    await client.query(sql)
+  const both = async () => (await copy.query('SELECT a.n + b.n AS n FROM a, b')).rows
+  await expect.poll(both, { timeout: 600_000 }).toEqual([{ n: 3 }])
+  running.kill('SIGINT')
+  expect((await running.ended).stdout).toMatch(/0 findings.*its disk is full/s)
 })

@@ -5,11 +5,12 @@ import { connectEndpoint } from '../../targets/postgres-protocol/connection/conn
 import type { CancelKey } from '../../targets/postgres-protocol/connection/log-in.js'
 import { requestCancel } from '../../targets/postgres-protocol/pg-link.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import { KEPT_BYTES_MAX } from './exchange.js'
 import { Talk } from './talk.js'
 
-/** `lost`: the connection ended. `late`: nothing came in time, and the statement was cancelled or the connection cut. */
+/** `bytes` is empty for an answer that is too large. `lost`: the connection ended. `late`: nothing came in time, and the statement was cancelled or the connection cut. */
 export type CandidateAnswer =
-  | { readonly kind: 'answered'; readonly bytes: Buffer; readonly status: TransactionStatus }
+  | { readonly kind: 'answered'; readonly bytes: Buffer; readonly tookUs: number }
   | { readonly kind: 'lost' | 'late'; readonly detail: string }
 
 interface Waiting {
@@ -17,6 +18,8 @@ interface Waiting {
   /** Set once it took too long. */
   late?: string
   readonly pieces: Buffer[]
+  size: number
+  readonly startedMs: number
   readonly settle: (answer: CandidateAnswer) => void
 }
 
@@ -69,7 +72,7 @@ export class CandidateSession {
       }
       const talk = new Talk()
       talk.client(request)
-      this.waiting = { talk, pieces: [], settle }
+      this.waiting = { talk, pieces: [], size: 0, settle, startedMs: performance.now() }
       this.socket.write(request)
     })
   }
@@ -94,7 +97,8 @@ export class CandidateSession {
     const { waiting } = this
     // What comes while nothing was asked are notices and notifications.
     if (!waiting) return
-    waiting.pieces.push(bytes)
+    waiting.size += bytes.length
+    if (waiting.size <= KEPT_BYTES_MAX) waiting.pieces.push(bytes)
     try {
       waiting.talk.server(bytes)
     } catch (error) {
@@ -102,10 +106,13 @@ export class CandidateSession {
       return
     }
     if (!waiting.talk.isAtRest) return
-    const { talk, pieces, late } = waiting
+    const { talk, pieces, size, late, startedMs } = waiting
     this.lastStatus = talk.status
     if (late !== undefined) waiting.settle({ kind: 'late', detail: late })
-    else waiting.settle({ kind: 'answered', bytes: Buffer.concat(pieces), status: talk.status })
+    else {
+      const bytes = Buffer.concat(size > KEPT_BYTES_MAX ? [] : pieces)
+      waiting.settle({ kind: 'answered', bytes, tookUs: (performance.now() - startedMs) * 1000 })
+    }
   }
 
   private die(detail: string): void {
@@ -116,4 +123,4 @@ export class CandidateSession {
   }
 }
 
-const TERMINATE = Buffer.from([0x58, 0, 0, 0, 4])
+export const TERMINATE = Buffer.from([0x58, 0, 0, 0, 4])

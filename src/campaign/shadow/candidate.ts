@@ -6,7 +6,9 @@ import { type CandidateAnswer, CandidateSession } from './candidate-session.js'
 import type { Doubts } from './doubts.js'
 import { type Exchange, onlyReads } from './exchange.js'
 import { GeneratedKeys } from './generated-keys.js'
-import { hasFailed } from './same-answer.js'
+import { MadeValues } from './made-values.js'
+import { askedIn } from './read-exchange.js'
+import { hasFailed, isDiskFull } from './same-answer.js'
 import type { ShadowedSession } from './shadowed-session.js'
 import type { Ask } from './user-tables.js'
 
@@ -17,14 +19,19 @@ export interface CandidateOptions {
   readonly askCandidate: Ask
   readonly timeoutMs: number
   readonly doubts: Doubts
+  readonly made: MadeValues
   readonly nowMs: () => number
   /** What to tell at once about the candidate. */
   readonly say: (detail: string) => void
   /** Aborted when it is not waited for any more. */
   readonly over: AbortSignal
+  /** Aborted when no more traffic comes. From then on, a candidate that is away is not waited for. */
+  readonly gone: AbortSignal
 }
 
 const RETRY_MS = 500
+const ENDED = { kind: 'lost', detail: 'the comparison was ended' } as const
+const SLOW_MS = 300
 const INSERT_MS_MAX = 1_000
 /** An error at run time, with which DuckDB ends a transaction as PostgreSQL does. */
 const FAILING = serialize.query("SELECT CAST('x' AS INTEGER)")
@@ -35,14 +42,92 @@ export class Candidate {
   private readonly keys: GeneratedKeys
   private inserting: Promise<unknown> = Promise.resolve()
   private awaySinceMs: number | undefined
+  private isSilent = false
+  private isFull = false
+  isGivenUp = false
 
   constructor(private readonly options: CandidateOptions) {
     this.keys = new GeneratedKeys(options.askCandidate)
   }
 
+  get isAway(): boolean {
+    return this.awaySinceMs !== undefined || this.isSilent || this.isFull
+  }
+
   async ask(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
+    let isDone = false
+    const timer = setTimeout(() => void this.listen(() => isDone), SLOW_MS)
+    try {
+      return await this.carried(session, exchange)
+    } finally {
+      isDone = true
+      clearTimeout(timer)
+    }
+  }
+
+  /** A request that takes long waits for a lock, or the whole candidate stands still. */
+  private async listen(isDone: () => boolean): Promise<void> {
+    if (this.isSilent) return
+    this.isSilent = true
+    while (!isDone() && (await this.options.askCandidate('SELECT 1')).kind === 'unknown')
+      await pause(RETRY_MS)
+    this.isSilent = false
+  }
+
+  private async carried(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
+    const { made, timeoutMs } = this.options
+    const { request, answer, texts } = exchange
+    if (onlyReads(exchange)) return this.send(session, exchange)
+    const said = await this.withRoom(session, exchange)
+    if (said.kind !== 'answered' || !answer || !texts.some(MadeValues.isReturned)) {
+      for (const sql of new Set(texts)) await made.note(sql)
+      return said
+    }
+    const send = async (more: Buffer) => {
+      const done = await session.connection?.ask(more, timeoutMs)
+      return done?.kind === 'answered' && !hasFailed(done.bytes)
+    }
+    const theirs = askedIn(session.candidate, request, said.bytes)
+    for (const [at, { statement, outcomes }] of askedIn(session.today, request, answer).entries())
+      await made.note(statement.sql, {
+        today: outcomes[0],
+        candidate: theirs[at]?.outcomes[0],
+        send,
+      })
+    return said
+  }
+
+  /** A change for which the candidate has no room is sent again, with its transaction, until there is. */
+  private async withRoom(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
+    const { doubts, say } = this.options
+    for (let attempt = 1; ; attempt += 1) {
+      const said = await this.numbered(session, exchange)
+      if (said.kind !== 'answered' || !isDiskFull(said.bytes)) {
+        if (attempt > 1) this.isFull = false
+        return said
+      }
+      if (!this.isFull) say('its disk is full; the traffic waits')
+      this.isFull = true
+      // A part may have been committed.
+      if (/\bcommit\b/i.test(exchange.texts.join())) doubts.add(LOST, exchange.texts)
+      session.drop()
+      if (!(await this.waited())) return ENDED
+    }
+  }
+
+  /** False when it is not waited for any more. */
+  private async waited(): Promise<boolean> {
+    const { over, gone } = this.options
+    this.isGivenUp ||= over.aborted || gone.aborted
+    if (!this.isGivenUp) await pause(RETRY_MS)
+    return !this.isGivenUp
+  }
+
+  private async numbered(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
     const { answer, texts } = exchange
     if (!answer || !texts.some(GeneratedKeys.isIn)) return this.send(session, exchange)
+    // Its sequences can only be set while it is there.
+    await this.connected(session)
     const before = this.inserting
     let isDone = () => {}
     this.inserting = new Promise<void>((resolve) => {
@@ -59,7 +144,7 @@ export class Candidate {
 
   /** Lets its transaction fail as that of today's server, which is rolled back whatever the application says. */
   async fail(session: ShadowedSession, exchange: Exchange): Promise<void> {
-    session.transaction.push({ ...exchange, request: FAILING, texts: [] })
+    session.remember({ ...exchange, request: FAILING, texts: [] })
     await session.connection?.ask(FAILING, this.options.timeoutMs)
   }
 
@@ -68,7 +153,7 @@ export class Candidate {
     exchange: Exchange,
     answer: Buffer,
   ): Promise<CandidateAnswer> {
-    const { asked } = session.today.read(exchange.request, answer)
+    const asked = askedIn(session.today, exchange.request, answer)
     const left: string[] = []
     for (const { statement, outcomes } of asked)
       left.push((await this.keys.give(statement.sql, outcomes[0])) ?? '')
@@ -84,7 +169,7 @@ export class Candidate {
     const { doubts, timeoutMs } = this.options
     for (let attempt = 1; ; attempt += 1) {
       const connection = await this.connected(session)
-      if (!connection) return { kind: 'lost', detail: 'the comparison was ended' }
+      if (!connection) return ENDED
       const said = await connection.ask(exchange.request, timeoutMs)
       if (said.kind === 'answered') return said
       session.drop()
@@ -95,6 +180,7 @@ export class Candidate {
         return said
       }
       if (attempt === 2) return said
+      doubts.add(LOST, exchange.texts.filter(GeneratedKeys.isIn))
     }
   }
 
@@ -105,11 +191,17 @@ export class Candidate {
     const { database = copied } = session
     const candidate =
       database === copied ? this.options.candidate : { ...this.options.candidate, database }
-    while (!over.aborted) {
+    while (!over.aborted && !this.isGivenUp) {
       try {
         const connection = await CandidateSession.open(candidate, session.startup)
         this.isBack()
         session.connection = connection
+        if (session.isTooLong) this.options.doubts.add(LOST)
+        // The values that they had got from today's server are not given again.
+        const given = session.transaction.flatMap(({ texts }) =>
+          texts.filter(MadeValues.isReturned),
+        )
+        this.options.doubts.add(LOST, given)
         const again = [...session.memory.all, ...session.transaction.map(({ request }) => request)]
         for (const request of again) await connection.ask(request, timeoutMs)
         return connection
@@ -122,7 +214,7 @@ export class Candidate {
         }
         if (this.awaySinceMs === undefined) say(`it takes no connection: ${error.message}`)
         this.awaySinceMs ??= nowMs()
-        await pause(RETRY_MS)
+        await this.waited()
       }
     }
     return undefined

@@ -13,8 +13,11 @@ const WRITES = new RegExp(
 const HARMLESS =
   /^\s*(?:begin|start|commit|end|rollback|abort|set|reset|show|savepoint|release|discard|deallocate|prepare|listen|unlisten|close|fetch|declare|explain)\b/i
 
+const COPIES_OUT = /^\s*copy\s[^;(]+(?:\([^;()]*\))?\s*to\s+stdout\b[^;]*;?\s*$/i
+
 /** The tables that a statement changes; undefined where its text does not tell. */
 export function tablesChanged(sql: string): readonly string[] | undefined {
+  if (COPIES_OUT.test(sql)) return []
   const names = [...sql.matchAll(WRITES)].map(([, name = '']) => lastPart(name))
   if (names.length > 0) return names
   const isHarmless = splitStatements(sql).every(({ text }) => HARMLESS.test(text) || isRead(text))
@@ -51,6 +54,10 @@ export class Doubts {
       if (because !== undefined) return because
     }
     return undefined
+  }
+
+  get any(): string | undefined {
+    return this.aboutAll ?? [...this.byTable.values()][0]
   }
 
   /** A sentence for each table, for the report. */

@@ -28,6 +28,9 @@ interface Message {
   readonly whole: Buffer
 }
 
+/** A larger request, answer or transaction is not kept in memory. */
+export const KEPT_BYTES_MAX = 64 << 20
+
 export function messagesIn(bytes: Buffer): readonly Message[] {
   const messages: Message[] = []
   for (let at = 0; at + 5 <= bytes.length; ) {
@@ -39,15 +42,23 @@ export function messagesIn(bytes: Buffer): readonly Message[] {
   return messages
 }
 
-/** Whether it names a statement or a portal, so that a later request can use it. */
+/** Whether it names a statement or a portal, so that a later request can use it, or closes one. */
 export function namesSomething(request: Buffer): boolean {
-  return messagesIn(request).some(({ type, body }) => 'PB'.includes(type) && body[0] !== 0)
+  return messagesIn(request).some(
+    ({ type, body }) => type === 'C' || ('PB'.includes(type) && body[0] !== 0),
+  )
 }
 
 /** Two texts that end with a zero byte, as Parse and Bind begin. */
 function twoTexts(body: Buffer): readonly [string, string] {
   const end = body.indexOf(0)
   return [body.toString('utf8', 0, end), body.toString('utf8', end + 1, body.indexOf(0, end + 1))]
+}
+
+/** For a Close. Drivers number their statements, so that names never come again. */
+export function forget(body: Buffer, ...[statements, portals]: Map<string, unknown>[]): void {
+  const known = body.toString('latin1', 0, 1) === 'S' ? statements : portals
+  known?.delete(body.toString('utf8', 1, body.length - 1))
 }
 
 /** The prepared statements and portals of a session. */
@@ -68,7 +79,8 @@ export class PreparedTexts {
       } else if (type === 'B') {
         const [portal, name] = twoTexts(body)
         this.portals.set(portal, this.statements.get(name) ?? '')
-      } else if (type === 'E')
+      } else if (type === 'C') forget(body, this.statements, this.portals)
+      else if (type === 'E')
         executed.push(this.portals.get(body.toString('utf8', 0, body.indexOf(0))) ?? '')
     }
     return executed.length > 0 ? executed : parsed
@@ -78,9 +90,12 @@ export class PreparedTexts {
 const LOCKS_OR_CALLS =
   /\bfor\s+(?:no\s+key\s+)?(?:update|share|key\s+share)\b|\b(?:nextval|setval|pg_\w*lock\w*)\b/i
 
+/** As Django sets the time zone. */
+const SETS = /^\s*select\s+(?:pg_catalog\.)?set_config\b/i
+
 /** Whether it changes nothing, so that its place among other reads does not matter. */
 export function onlyReads({ texts }: Pick<Exchange, 'texts'>): boolean {
-  return texts.every((sql) => isRead(sql) && !LOCKS_OR_CALLS.test(sql))
+  return texts.every((sql) => isRead(sql) && !LOCKS_OR_CALLS.test(sql) && !SETS.test(sql))
 }
 
 const ABOUT_SERVER =
@@ -95,6 +110,9 @@ export function isAboutServer(sql: string): boolean {
 export function changesNoTable({ texts }: Pick<Exchange, 'texts'>): boolean {
   return texts.every((sql) => tablesChanged(sql)?.length === 0 && !LOCKS_OR_CALLS.test(sql))
 }
+
+/** More than a driver keeps prepared. */
+const REMEMBERED_MAX = 2_000
 
 /**
  * What has to be sent again where a session begins anew: its settings, its temporary tables without their rows, and the statements that it
@@ -121,6 +139,8 @@ export class SessionMemory {
     const key = request.toString('latin1')
     this.requests.delete(key)
     this.requests.set(key, request)
+    const [oldest = ''] = this.requests.keys()
+    if (this.requests.size > REMEMBERED_MAX) this.requests.delete(oldest)
   }
 }
 

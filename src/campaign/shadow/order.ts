@@ -5,7 +5,9 @@ export interface Turn {
   readonly sentAt: number
   readonly answeredAt: number
   readonly onlyReads: boolean
-  /** `isAhead`: something that was done before it on today's server is still under way. */
+  /** What it keeps in memory. */
+  readonly bytes?: number
+  /** `isAhead`: something that was done before it on today's server is still under way, or waits. */
   readonly run: (isAhead: boolean) => Promise<void>
 }
 
@@ -16,7 +18,7 @@ interface Numbered {
 
 interface Running {
   readonly turn: Turn
-  readonly startedMs: number
+  startedMs: number
 }
 
 /** After this time a statement has begun, and has seen the data of its moment, or waits for a lock. */
@@ -25,6 +27,7 @@ const BEGUN_MS = 5
 const STUCK_MS = 1_000
 /** The most turns that wait here; others wait on the disk. */
 const WAITING_MAX = 2_000
+const WAITING_BYTES_MAX = 64 << 20
 
 /**
  * Lets the candidate do what today's server has done, in the order of its answers: one turn after the other, and reads beside each other.
@@ -35,17 +38,23 @@ export class Order {
   private readonly waiting = new Map<number, Numbered[]>()
   private pushed = 0
   private count = 0
+  private bytes = 0
   private readonly running = new Map<number, Running>()
   private timer: NodeJS.Timeout | undefined
   private readonly listeners: (() => void)[] = []
 
-  constructor(private readonly nowMs: () => number) {}
+  /** `isHeld`: what runs does not wait for a lock, and nothing may pass it: the candidate is away, or its tables are copied. */
+  constructor(
+    private readonly nowMs: () => number,
+    private readonly isHeld = () => false,
+  ) {}
 
   push(turn: Turn): void {
     const { session } = turn
     const numbered = { turn, number: this.pushed }
     this.pushed += 1
     this.count += 1
+    this.bytes += turn.bytes ?? 0
     const before = this.waiting.get(session)
     if (before) before.push(numbered)
     else this.waiting.set(session, [numbered])
@@ -54,53 +63,59 @@ export class Order {
 
   /** Resolves when there is room for more; with `isAll` when everything is done. */
   async room(isAll = false): Promise<void> {
-    while (isAll ? this.count + this.running.size > 0 : this.count > WAITING_MAX)
+    const isFull = () => this.count > WAITING_MAX || this.bytes > WAITING_BYTES_MAX
+    while (isAll ? this.count + this.running.size > 0 : isFull())
       await new Promise<void>((resolve) => this.listeners.push(resolve))
-  }
-
-  /** Forgets what waits, and gives its number. */
-  drop(): number {
-    const { count } = this
-    this.waiting.clear()
-    this.count = 0
-    return count
   }
 
   private look(): void {
     clearTimeout(this.timer)
     for (;;) {
-      const turn = this.firstFree()
-      if (!turn) break
-      const waitMs = this.msUntil(turn)
+      const next = this.firstFree()
+      if (!next) break
+      const waitMs = this.msUntil(next)
       if (waitMs > 0) {
         this.timer = setTimeout(() => this.look(), waitMs)
         break
       }
-      this.take(turn)
-      this.start(turn)
+      this.take(next.turn)
+      this.start(next)
     }
     for (const tell of this.listeners.splice(0)) tell()
   }
 
   /** The first turn of a session that does nothing now. */
-  private firstFree(): Turn | undefined {
+  private firstFree(): Numbered | undefined {
     let first: Numbered | undefined
     for (const [session, [next]] of this.waiting)
       if (next && !this.running.has(session) && next.number < (first?.number ?? Infinity))
         first = next
-    return first?.turn
+    return first
   }
 
-  private take({ session }: Turn): void {
+  private take({ session, bytes = 0 }: Turn): void {
     const waiting = this.waiting.get(session)
     waiting?.shift()
     this.count -= 1
+    this.bytes -= bytes
     if (waiting?.length === 0) this.waiting.delete(session)
   }
 
-  private msUntil(turn: Turn): number {
+  /** Whether a session has earlier turns that wait for it, and whose order with this one matters. */
+  private passes({ turn, number }: Numbered, session: number): boolean {
+    for (const other of this.waiting.get(session) ?? []) {
+      if (other.number > number) break
+      if (isBefore(other.turn, turn) && !(turn.onlyReads && other.turn.onlyReads)) return true
+    }
+    return false
+  }
+
+  private msUntil(next: Numbered): number {
+    const { turn } = next
     const now = this.nowMs()
     const waits = [...this.running.values()].map((other) => {
+      if (this.isHeld()) other.startedMs = now + STUCK_MS
+      if (this.passes(next, other.turn.session)) return other.startedMs + STUCK_MS - now
       if (turn.onlyReads && other.turn.onlyReads) return 0
       const msMax = isBefore(other.turn, turn) && !other.turn.onlyReads ? STUCK_MS : BEGUN_MS
       return other.startedMs + msMax - now
@@ -108,9 +123,11 @@ export class Order {
     return Math.ceil(Math.max(0, ...waits))
   }
 
-  private start(turn: Turn): void {
+  private start(next: Numbered): void {
+    const { turn } = next
     const isAhead = [...this.running.values()].some(
-      ({ turn: other }) => !other.onlyReads && isBefore(other, turn),
+      ({ turn: other }) =>
+        (!other.onlyReads && isBefore(other, turn)) || this.passes(next, other.session),
     )
     this.running.set(turn.session, { turn, startedMs: this.nowMs() })
     void turn.run(isAhead).finally(() => {

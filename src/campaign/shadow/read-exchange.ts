@@ -12,8 +12,9 @@ import {
 } from '../../wire/client/backend-message.js'
 import { readDataRow } from '../../wire/client/data-row.js'
 import { type BufferedMessage, FrameReader } from '../../wire/client/frame-reader.js'
+import { WireViolation } from '../../wire/client/wire-violation.js'
 import { type Bind, readFrontendMessage } from '../../wire/server/frontend-message.js'
-import { messagesIn } from './exchange.js'
+import { forget, messagesIn } from './exchange.js'
 import { OIDS_OF_USERS } from './same-answer.js'
 
 /** What a server has said about a prepared statement. */
@@ -100,6 +101,7 @@ export class AnswerReader {
         part += 1
         continue
       }
+      if (type === 'C') forget(body, this.statements, portals)
       if (!'QPBDE'.includes(type)) continue
       const message = readFrontendMessage({ type, body })
       if (message.kind === 'query') {
@@ -126,6 +128,25 @@ export class AnswerReader {
     }
     return { asked, describes }
   }
+}
+
+export function readOr(
+  reader: AnswerReader,
+  request: Buffer,
+  answer: Buffer,
+): ReadExchange | Outcome {
+  try {
+    return reader.read(request, answer)
+  } catch (error) {
+    if (error instanceof WireViolation) return error.asOutcome()
+    throw error
+  }
+}
+
+/** Nothing for an answer that breaks the protocol. */
+export function askedIn(...what: Parameters<typeof readOr>): ReadExchange['asked'] {
+  const read = readOr(...what)
+  return 'asked' in read ? read.asked : []
 }
 
 function asking(of: Statement, part: number): Asked {

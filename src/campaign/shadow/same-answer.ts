@@ -29,6 +29,14 @@ export function hasFailed(answer: Buffer): boolean {
   return failureIn(answer) !== undefined
 }
 
+export function isDiskFull(answer: Buffer): boolean {
+  return failureIn(answer) === '53100'
+}
+
+export function lacksReferredRow(answer: Buffer): boolean {
+  return failureIn(answer) === '23503'
+}
+
 /** Cancelled, a deadlock, a lock that was not free, or a server that is full or stops: nothing that the statement is to blame for. */
 const FROM_OUTSIDE = /^(?:40|53|55P03|57)/
 

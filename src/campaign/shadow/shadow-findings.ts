@@ -1,5 +1,5 @@
 import type { KnownDifferences } from '../../findings/accepted/known-differences.js'
-import { Findings } from '../../findings/findings.js'
+import { Findings, type FindingsRecord, type SeenDifference } from '../../findings/findings.js'
 import type { Investigation } from '../../findings/investigate/investigate.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { CaseId, Plan } from '../../model/plan.js'
@@ -14,6 +14,7 @@ import type { FileLog } from '../windows/file-log.js'
 import type { Totals } from '../windows/totals.js'
 import type { Doubts } from './doubts.js'
 import { isAboutServer } from './exchange.js'
+import { MADE, type MadeValues, usesMade, withoutMade } from './made-values.js'
 import { type Ask, type CopiedCase, caseWithTables, type UserTable } from './user-tables.js'
 
 export interface ShadowPlace {
@@ -26,6 +27,7 @@ export interface ShadowPlace {
   readonly log: FileLog
   readonly totals: Totals
   readonly doubts: Doubts
+  readonly made: MadeValues
   readonly tables: () => Promise<readonly UserTable[]>
   readonly askCandidate: Ask
   /** Gives other values to a case, so that nothing of the users is in a report. */
@@ -43,35 +45,74 @@ export interface BothAnswers {
 
 interface Difference {
   readonly trial: Trial
-  readonly form: string
+  readonly form: Form
   readonly doubt: string | undefined
   /** The statement behind copies of its tables; undefined where they cannot be read. */
   readonly copied: CopiedCase | undefined
 }
 
+/** What is known of the differences in statements of one form. */
+interface Form {
+  count: number
+  /** The finding that it has shown with copies of the tables. */
+  id?: string
+  /** While one of them is tried again: how many others came. */
+  meanwhile?: number
+}
+
 /** Differences that wait are of different forms, so these are very many. */
 const WAITING_MAX = 200
+const FORMS_MAX = 10_000
+/** In place of the id of a finding. */
+const ACCEPTED = ''
 
 /** What becomes of a difference between today's server and the candidate: it is tried again with copies of the tables. */
 export class ShadowFindings {
   private readonly findings: Findings
   private readonly waiting: Difference[] = []
-  /** The forms of statements that were tried again: the finding that each shows; undefined where it shows none. */
-  private readonly tried = new Map<string, string | undefined>()
-  /** The forms whose tables are being copied. */
-  private readonly copying = new Set<string>()
+  private readonly forms = new Map<string, Form>()
+  /** The finding of the case that is tried now. */
+  private shownId: string | undefined
+  /** How many copies of tables are being read. Meanwhile nothing may change them. */
+  copying = 0
   private working: Promise<void> | undefined
 
   constructor(private readonly place: ShadowPlace) {
-    const { sides, investigation, known, log, from } = place
-    this.findings = new Findings({ ...sides }, { ...investigation, known, isFile: true }, log)
+    const { sides, investigation, known, log, from, today } = place
+    // Only statements of the applications are counted, and no case that is tried for them.
+    const again = (id: string, { trial }: SeenDifference) => {
+      if (trial.evidence.reference.target === today) log.again(id)
+      else this.shownId ||= id
+    }
+    const record: FindingsRecord = {
+      again,
+      seen: log.seen.bind(log),
+      nothing: log.nothing.bind(log),
+      accepted: (...what) => {
+        log.accepted(...what)
+        this.shownId ??= ACCEPTED
+      },
+      finding: (finding, cause, waiting) => {
+        log.finding(finding, cause, waiting)
+        again(cause, waiting)
+      },
+    }
+    this.findings = new Findings({ ...sides }, { ...investigation, known, isFile: true }, record)
     this.findings.begin(from)
   }
 
   /** `doubt`: why a difference may come from the order of statements. Resolves when the candidate may go on. */
   async judge(answers: BothAnswers, doubt: string | undefined): Promise<void> {
     const { sides, totals, doubts } = this.place
-    const evidence = this.evidenceOf(answers)
+    const { statement, today, candidate } = answers
+    const { sql } = statement
+    const { text, made } = await this.place.made.about(sql)
+    const [left = [], right = []] = withoutMade([today.outcomes, candidate.outcomes], made)
+    const evidence = this.evidenceOf({
+      statement,
+      today: { ...today, outcomes: left },
+      candidate: { ...candidate, outcomes: right },
+    })
     const trial = judged(evidence, sides, this.oracles)
     totals.addEvidence(evidence)
     const [found] = mismatchesOf(trial)
@@ -79,15 +120,15 @@ export class ShadowFindings {
       for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
       return
     }
-    const { sql } = answers.statement
     if (found.mismatch.mismatch !== 'outcome' && isAboutServer(sql)) {
       const ignored = [{ what: 'an answer', because: 'the statement asks a server about itself' }]
       totals.addVerdict(found.oracle.name, { kind: 'agree', ignored })
       if (!isRead(sql)) doubts.add('rows were chosen by what each server numbers by itself', [sql])
       return
     }
-    const form = `${found.mismatch.mismatch} ${skeleton(sql)}`
-    await this.settle({ trial, form, doubt: doubt ?? doubts.about(sql), copied: undefined })
+    const form = this.formOf(`${found.mismatch.mismatch} ${skeleton(sql)}`)
+    const own = usesMade(text, made, left[0]) ? MADE : undefined
+    await this.settle({ trial, form, doubt: doubt ?? doubts.about(text) ?? own, copied: undefined })
     // What reads these tables later may differ because of that.
     if (!isRead(sql)) doubts.add('an earlier statement has changed something else there', [sql])
   }
@@ -118,29 +159,43 @@ export class ShadowFindings {
     }
   }
 
+  private formOf(name: string): Form {
+    const form = this.forms.get(name) ?? { count: 0 }
+    if (this.forms.size < FORMS_MAX) this.forms.set(name, form)
+    form.count += 1
+    return form
+  }
+
   private async settle(difference: Difference): Promise<void> {
-    const { log, from } = this.place
+    const { from } = this.place
     const { form, trial } = difference
-    const id = this.tried.get(form)
-    if (id !== undefined) log.again(id)
-    else if (this.findings.recognises(trial, from) || this.isWaiting(form)) return
-    else if (this.tried.has(form))
-      this.conclude(difference, 'it does not show with copies of the tables')
+    // The first may have come from the order of statements, and a later one from a fault. None is reported untried.
+    const isDue = difference.doubt === undefined || Number.isInteger(Math.log10(form.count))
+    if (form.id !== undefined) this.count(form)
+    else if (difference.doubt === undefined && this.findings.recognises(trial, from)) return
+    else if (form.meanwhile !== undefined) form.meanwhile += 1
+    else if (!isDue) this.conclude(difference, 'it does not show with copies of the tables')
+    else if (this.waiting.length >= WAITING_MAX)
+      this.conclude(difference, 'too many others waited to be tried again')
     else {
-      this.copying.add(form)
+      form.meanwhile = 0
       // Now, because the next statement may change the tables.
+      this.copying += 1
       const copied = await this.caseOf(trial)
+      this.copying -= 1
       this.waiting.push({ ...difference, copied })
-      this.copying.delete(form)
       this.working ??= this.work()
     }
   }
 
-  private isWaiting(form: string): boolean {
-    const { waiting, copying } = this
-    return (
-      copying.has(form) || waiting.length >= WAITING_MAX || waiting.some((one) => one.form === form)
-    )
+  private count({ id }: Form): void {
+    if (id === undefined) this.ignore('one of the same form was being tried again')
+    else if (id !== ACCEPTED) this.place.log.again(id)
+  }
+
+  private ignore(because: string): void {
+    const ignored = [{ what: 'a difference', because }]
+    this.place.totals.addVerdict('differential', { kind: 'agree', ignored })
   }
 
   private async caseOf({ evidence }: Trial): Promise<CopiedCase | undefined> {
@@ -153,8 +208,10 @@ export class ShadowFindings {
 
   private async work(): Promise<void> {
     for (let next = this.waiting[0]; next; next = this.waiting[0]) {
-      if (this.place.investigation.signal.aborted) this.reportSeen(next, 'the time was over')
-      else await this.lookInto(next)
+      await this.lookInto(next)
+      const { form } = next
+      for (; form.meanwhile; form.meanwhile -= 1) this.count(form)
+      form.meanwhile = undefined
       this.waiting.shift()
     }
     this.working = undefined
@@ -162,28 +219,19 @@ export class ShadowFindings {
 
   /** What does not show again counts, unless the candidate may have had other rows. */
   private conclude(difference: Difference, because: string): void {
-    const { doubt, trial } = difference
-    if (doubt === undefined) {
-      this.reportSeen(difference, because)
-      return
-    }
-    const ignored = [{ what: 'a difference', because: doubt }]
-    for (const { oracle } of trial.verdicts)
-      this.place.totals.addVerdict(oracle.name, { kind: 'agree', ignored })
+    if (difference.doubt === undefined) this.reportSeen(difference, because)
+    else this.ignore(difference.doubt)
   }
 
   private async lookInto(difference: Difference): Promise<void> {
-    const { copied, doubt, form, trial } = difference
-    const { anonymise, from } = this.place
+    const { copied, doubt, form } = difference
+    const { anonymise, investigation } = this.place
+    if (investigation.signal.aborted) return this.conclude(difference, 'the time was over')
     const isShown =
       copied &&
-      ((await this.shows(anonymise(copied.plan), false)) || (await this.shows(copied.plan, true)))
-    if (isShown) {
-      if (!this.findings.recognises(trial, from))
-        this.tried.set(form, [...this.place.log.shown.keys()].at(-1))
-      return
-    }
-    this.tried.set(form, undefined)
+      ((await this.shows(anonymise(copied.plan), form, false)) ||
+        (await this.shows(copied.plan, form, true)))
+    if (isShown) return
     const again =
       copied?.isWhole && doubt === undefined ? await this.trialOf(copied.plan) : undefined
     const right = again?.evidence.reference.target.name
@@ -200,17 +248,21 @@ export class ShadowFindings {
     return unlessCutShort(() => tryPlan(plan, sides, this.oracles, investigation.settings))
   }
 
-  /** Runs a case. Where it shows a difference, that is looked into. */
-  private async shows(plan: Plan, isPrivate: boolean): Promise<boolean> {
+  /** Runs a case. Where it shows a difference, that is looked into, and its finding is that of the form. */
+  private async shows(plan: Plan, form: Form, isPrivate: boolean): Promise<boolean> {
     const { from, privacy } = this.place
     const trial = await this.trialOf(plan)
     if (!trial || mismatchesOf(trial).length === 0) return false
     privacy.isPrivate = isPrivate
+    this.shownId = undefined
     await unlessCutShort(async () => {
       await this.findings.consider(trial, from)
       while (await this.findings.next());
     })
     privacy.isPrivate = true
+    form.id = this.shownId
+    if (form.id === undefined) return false
+    this.count(form)
     return true
   }
 
@@ -228,9 +280,10 @@ export class ShadowFindings {
 
   private reportSeen({ trial }: Difference, because: string): void {
     const { from, totals } = this.place
+    // Another form may have shown the same while this one waited.
+    if (this.findings.recognises(trial, from)) return
     const observed = `between an application and its server; ${because}`
     this.findings.reportAsSeen(trial, from, observed)
-    this.findings.recognises(trial, from)
     for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
   }
 }

@@ -1,20 +1,19 @@
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
 import type { TrafficEvent, TrafficPlace } from '../../record/traffic/format.js'
 import { readTraffic } from '../../record/traffic/reader.js'
-import { WireViolation } from '../../wire/client/wire-violation.js'
 import { Candidate, type CandidateOptions, LOST } from './candidate.js'
-import type { CandidateAnswer } from './candidate-session.js'
+import { type CandidateAnswer, TERMINATE } from './candidate-session.js'
 import {
   changesNoTable,
   type Exchange,
+  KEPT_BYTES_MAX,
   namesSomething,
   onlyReads,
   preparationIn,
 } from './exchange.js'
-import { GeneratedKeys } from './generated-keys.js'
 import { Order } from './order.js'
-import type { AnswerReader, ReadExchange } from './read-exchange.js'
-import { hasFailed, isBrokenOff, isSameAnswer } from './same-answer.js'
+import { readOr } from './read-exchange.js'
+import { hasFailed, isBrokenOff, isSameAnswer, lacksReferredRow } from './same-answer.js'
 import { ShadowFindings, type ShadowPlace } from './shadow-findings.js'
 import { type OpenExchange, ShadowedSession } from './shadowed-session.js'
 import type { Speeds } from './speeds.js'
@@ -29,8 +28,6 @@ export interface ShadowOptions extends ShadowPlace, Omit<CandidateOptions, 'over
   readonly sample: number
   /** The clock of the traffic. */
   readonly nowUs: () => number
-  /** Aborted when nobody forwards anything any more. */
-  readonly gone: AbortSignal
   readonly tell: (statements: number) => void
 }
 
@@ -39,9 +36,10 @@ const BEHIND_US_MAX = 60_000_000
 const BESIDE_US = 1_000_000
 const TOO_FAR = 'the candidate was too far behind, and sessions were left out'
 const BROKEN_OFF = "today's server broke it off: cancelled, locked, full or stopped"
+const PASSED = 'the candidate has waited for something, and got changes in another order'
+const ENDED = 'the comparison was ended before the candidate came to it'
 const RECENT_MAX = 10_000
-/** A larger request or answer is not kept in memory. */
-const KEPT_BYTES_MAX = 64 << 20
+const TOO_LARGE = 'the request is larger than 64 MiB, and was not sent'
 
 /** Sends to the candidate what applications send to today's server, and compares the answers. */
 export class Shadow {
@@ -51,17 +49,22 @@ export class Shadow {
   private readonly candidate: Candidate
   /** The last exchanges of all sessions, without their bytes. */
   private readonly recent: OpenExchange[] = []
+  /** On the candidate. There, too, a statement may see a change that runs beside it, or not. */
+  private readonly changes = { begun: 0, done: 0, latestAt: 0 }
   private at = 0
   private isBehind = false
-  private isOver = false
 
   constructor(private readonly options: ShadowOptions) {
-    this.order = new Order(options.nowMs)
+    this.order = new Order(
+      options.nowMs,
+      () => (this.candidate.isAway || this.findings.copying > 0) && !this.isOver,
+    )
     this.findings = new ShadowFindings(options)
     this.candidate = new Candidate({ ...options, over: options.investigation.signal })
-    options.investigation.signal.addEventListener('abort', () => {
-      this.isOver = true
-    })
+  }
+
+  private get isOver(): boolean {
+    return this.options.investigation.signal.aborted || this.candidate.isGivenUp
   }
 
   /** Resolves when the traffic has ended and all of it was compared. */
@@ -69,8 +72,7 @@ export class Shadow {
     const { totals, traffic, tell } = this.options
     for await (const events of readTraffic(traffic, this.options.gone)) {
       for (const event of events) this.see(event)
-      if (!this.isOver) await this.order.room()
-      else totals.skip('the comparison was ended before it came to it', this.order.drop())
+      await this.order.room()
       tell(totals.statements)
     }
     await this.order.room(true)
@@ -85,9 +87,11 @@ export class Shadow {
     if (!session) return
     if (kind === 'client' || kind === 'server')
       this.follow(session, { kind, session: id, us, bytes })
-    else if (kind === 'gap') this.leave(session, id)
     const leftOut = kind === 'again' || kind === 'closed' ? Number(bytes.toString()) : 0
     if (leftOut > 0) this.options.totals.skip(TOO_FAR, leftOut)
+    // What has no answer by now never gets one, like the Terminate of a client.
+    if (session.open && (kind === 'closed' || kind === 'gap')) session.open.answeredAt = this.at
+    if (kind === 'gap') this.leave(session, id)
     if (kind === 'closed') {
       this.inTurn(id, async () => session.drop())
       this.sessions.delete(id)
@@ -106,15 +110,18 @@ export class Shadow {
     this.inTurn(id, async () => {
       this.options.doubts.add(TOO_FAR)
       session.drop()
-      session.transaction = []
+      session.endTransaction()
     })
   }
 
   private follow(session: ShadowedSession, { kind, session: id, us, bytes }: TrafficEvent): void {
     const { talk } = session
     if (kind === 'client') {
+      // Nothing answers a Terminate, and it changes nothing.
+      if (!session.open && bytes.equals(TERMINATE)) return
       session.open ??= this.begin(us)
-      session.open.request.push(bytes)
+      session.open.requestBytes += bytes.length
+      if (session.open.requestBytes <= KEPT_BYTES_MAX) session.open.request.push(bytes)
       session.open.lastSentUs = us
       talk.client(bytes)
       return
@@ -123,15 +130,15 @@ export class Shadow {
     talk.server(bytes)
     const { open } = session
     if (!open) return
-    open.size += bytes.length
-    if (open.size <= KEPT_BYTES_MAX) open.answer.push(bytes)
+    open.answerBytes += bytes.length
+    if (open.answerBytes <= KEPT_BYTES_MAX) open.answer.push(bytes)
     if (!talk.isAtRest) return
     session.open = undefined
     const request = Buffer.concat(open.request)
     const exchange: Exchange = {
       session: id,
       request,
-      answer: open.size > KEPT_BYTES_MAX ? undefined : Buffer.concat(open.answer),
+      answer: open.answerBytes > KEPT_BYTES_MAX ? undefined : Buffer.concat(open.answer),
       texts: session.prepared.read(request),
       sentAt: open.sentAt,
       answeredAt: this.at,
@@ -145,13 +152,26 @@ export class Shadow {
     Object.assign(open, { request: [], answer: [], answeredAt, mayChange: !isRead })
     this.order.push({
       ...{ session: id, sentAt, answeredAt, onlyReads: isRead },
-      run: (isAhead) => this.execute(session, exchange, isAhead),
+      bytes: request.length + (exchange.answer?.length ?? 0),
+      run: async (isAhead) => {
+        if (open.requestBytes <= KEPT_BYTES_MAX) return this.execute(session, exchange, isAhead)
+        this.options.doubts.add(TOO_LARGE, exchange.texts)
+        this.options.totals.skip(TOO_LARGE)
+        await this.keepUp(session, exchange)
+      },
     })
   }
 
   private begin(us: number): OpenExchange {
     const times = { sentAt: this.at, answeredAt: Number.POSITIVE_INFINITY, lastSentUs: us }
-    const open = { request: [], answer: [], size: 0, mayChange: true, ...times }
+    const open = {
+      request: [],
+      answer: [],
+      requestBytes: 0,
+      answerBytes: 0,
+      mayChange: true,
+      ...times,
+    }
     this.recent.push(open)
     if (this.recent.length > RECENT_MAX) this.recent.splice(0, RECENT_MAX / 2)
     return open
@@ -175,17 +195,26 @@ export class Shadow {
   ): Promise<void> {
     const left = this.whyLeftOut(exchange)
     if (left === undefined) {
-      const startedMs = performance.now()
+      const { changes } = this
+      const own = onlyReads(exchange) ? 0 : 1
+      const doneBefore = changes.done
+      changes.begun += own
+      const isLate = changes.latestAt > exchange.answeredAt
+      if (own) changes.latestAt = Math.max(changes.latestAt, exchange.sentAt)
+      if (own && (isAhead || isLate)) this.options.doubts.add(PASSED, exchange.texts)
       const said = await this.candidate.ask(session, exchange)
-      const tookUs = (performance.now() - startedMs) * 1000
-      await this.compare(session, exchange, { said, tookUs, isAhead })
-      session.transaction.push({ ...exchange, answer: undefined })
+      const isBeside = isAhead || isLate || changes.begun - own > doneBefore
+      if (session.transaction.length < 2) session.beganBeside ||= isBeside
+      changes.done += own
+      await this.compare(session, exchange, { said, isBeside })
+      session.remember(exchange)
       session.memory.add(exchange)
     } else {
       this.options.totals.skip(left, exchange.texts.length)
       await this.prepare(session, exchange)
     }
-    await this.keepUp(session, exchange)
+    if (this.isOver) session.drop()
+    else await this.keepUp(session, exchange)
   }
 
   /** What is left out may have prepared a statement that a later request uses. */
@@ -201,7 +230,7 @@ export class Shadow {
   private async keepUp(session: ShadowedSession, exchange: Exchange): Promise<void> {
     const { after } = exchange
     if (after === 'I') {
-      session.transaction = []
+      session.endTransaction()
       session.apart = undefined
       // What today's server has ended must not stay open.
       if (session.connection && session.connection.status !== 'I') session.drop()
@@ -215,7 +244,7 @@ export class Shadow {
 
   private whyLeftOut(exchange: Exchange): string | undefined {
     const { isReadOnly, sample, doubts } = this.options
-    if (this.isOver) return 'the comparison was ended before it came to it'
+    if (this.isOver) return ENDED
     if (isBrokenOff(exchange.answer ?? NOTHING)) {
       // Several may have been committed one by one.
       if (exchange.texts.length > 1) doubts.add(BROKEN_OFF, exchange.texts)
@@ -235,7 +264,7 @@ export class Shadow {
   }
 
   private setApart(session: ShadowedSession, status: TransactionStatus | undefined): void {
-    const because = `a transaction went another way there (${status ?? 'the connection was lost'})`
+    const because = `a transaction went another way there${status ? '' : ', where the connection was lost'}`
     if (session.apart !== undefined) return
     session.apart = because
     // What was done there before is lost with it.
@@ -246,11 +275,15 @@ export class Shadow {
   private async compare(
     session: ShadowedSession,
     exchange: Exchange,
-    { said, tookUs, isAhead }: { said: CandidateAnswer; tookUs: number; isAhead: boolean },
+    { said, isBeside }: { said: CandidateAnswer; isBeside: boolean },
   ): Promise<void> {
     const { totals, speeds } = this.options
     const { request, answer, texts } = exchange
-    if (answer === undefined) {
+    if (this.isOver) {
+      totals.skip(ENDED, texts.length)
+      return
+    }
+    if (answer === undefined || (said.kind === 'answered' && said.bytes.length === 0)) {
       totals.skip('its answer is larger than 64 MiB')
       return
     }
@@ -268,22 +301,32 @@ export class Shadow {
         const [sql] = texts
         // A change may have waited for a lock.
         if (texts.length === 1 && sql !== undefined && onlyReads(exchange))
-          speeds.add(sql, exchange.tookUs, tookUs)
+          speeds.add(sql, exchange.tookUs, said.tookUs)
         totals.agreed(texts.length)
         return
       }
     }
+    // A transaction may read the data of the moment at which it began.
+    const moments = [exchange, ...session.transaction.slice(0, 2)]
     const doubts = [
-      (isAhead || this.isBesideChange(exchange)) &&
+      (isBeside || session.beganBeside || moments.some((one) => this.isBesideChange(one))) &&
         'another session has changed something at the same moment',
       said.kind === 'lost' && !onlyReads(exchange) && LOST,
-      texts.some(GeneratedKeys.isIn) && 'each server numbers new rows by itself',
+      // The row that it refers to may be one that the candidate has missed.
+      said.kind === 'answered' && lacksReferredRow(said.bytes) && this.options.doubts.any,
       // The end of a transaction names no table.
-      ...session.transaction
+      ...(texts.some((sql) => /^\s*(?:commit|end)\b/i.test(sql)) ? session.transaction : [])
         .flatMap((one) => one.texts)
         .map((sql) => this.options.doubts.about(sql)),
     ]
     await this.read(session, exchange, said, doubts.find((one) => one) || undefined)
+    // One server has kept the transaction, and the other has not.
+    if (
+      exchange.after === 'I' &&
+      said.kind === 'answered' &&
+      hasFailed(said.bytes) !== hasFailed(answer)
+    )
+      this.setApart(session, 'I')
   }
 
   private async read(
@@ -294,7 +337,9 @@ export class Shadow {
   ): Promise<void> {
     const today = readOr(session.today, request, answer)
     if (!('asked' in today)) {
-      this.options.totals.skip("today's server has answered what goldeneye cannot read")
+      this.options.totals.skip(
+        "its statement was prepared while its session was left out, or today's answer cannot be read",
+      )
       return
     }
     const other =
@@ -316,15 +361,6 @@ export class Shadow {
 }
 
 const NOTHING = Buffer.alloc(0)
-
-function readOr(reader: AnswerReader, request: Buffer, answer: Buffer): ReadExchange | Outcome {
-  try {
-    return reader.read(request, answer)
-  } catch (error) {
-    if (error instanceof WireViolation) return error.asOutcome()
-    throw error
-  }
-}
 
 function lost({ kind, detail }: Extract<CandidateAnswer, { detail: string }>): Outcome {
   return { kind: 'unknown', reason: kind === 'late' ? 'timeout' : 'connection-lost', detail }

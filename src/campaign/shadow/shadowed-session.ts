@@ -1,10 +1,13 @@
 import type { CandidateSession } from './candidate-session.js'
-import { type Exchange, PreparedTexts, SessionMemory } from './exchange.js'
+import { type Exchange, KEPT_BYTES_MAX, PreparedTexts, SessionMemory } from './exchange.js'
 import { AnswerReader } from './read-exchange.js'
 import { Talk } from './talk.js'
 
 /** The login of the application, and what would change how the connection is used. */
 const OWN_PARAMETERS = new Set(['user', 'database', 'replication'])
+
+/** What an exchange takes in memory beside its request. */
+const EXCHANGE_BYTES = 500
 
 /** One session of an application, on its way from today's server to the candidate. */
 export class ShadowedSession {
@@ -14,6 +17,9 @@ export class ShadowedSession {
   readonly memory = new SessionMemory()
   /** What was sent since the transaction began, to send it again where the candidate has lost it. */
   transaction: Exchange[] = []
+  private transactionBytes = 0
+  /** The candidate was changed while this transaction began there. */
+  beganBeside = false
   connection: CandidateSession | undefined
   /** Why the candidate's transaction is another one than today's, until it ends. */
   apart: string | undefined
@@ -31,6 +37,22 @@ export class ShadowedSession {
     this.database = said.database || said.user
   }
 
+  /** Whether the end of the transaction is missing in `transaction`. */
+  get isTooLong(): boolean {
+    return this.transactionBytes > KEPT_BYTES_MAX
+  }
+
+  remember(exchange: Exchange): void {
+    this.transactionBytes += exchange.request.length + EXCHANGE_BYTES
+    if (!this.isTooLong) this.transaction.push({ ...exchange, answer: undefined })
+  }
+
+  endTransaction(): void {
+    this.transaction = []
+    this.transactionBytes = 0
+    this.beganBeside = false
+  }
+
   drop(): void {
     this.connection?.close()
     this.connection = undefined
@@ -46,7 +68,8 @@ export interface OpenExchange {
   /** Whether it may have changed something; true while it is not known. */
   mayChange: boolean
   lastSentUs: number
-  size: number
+  requestBytes: number
+  answerBytes: number
 }
 
 function withoutLogin(said: Readonly<Record<string, string>>): Readonly<Record<string, string>> {

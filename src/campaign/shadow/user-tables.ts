@@ -11,12 +11,13 @@ export interface UserTable {
 
 export type Ask = (sql: string) => Promise<Outcome>
 
-/** Those that users have made, without what a server keeps for itself. */
+/** A condition for information_schema: what users have made, without what a server or goldeneye keeps for itself. */
+export const OF_USERS =
+  "table_schema NOT IN ('pg_catalog', 'information_schema') AND table_schema NOT LIKE 'goldeneye%'"
+
 export async function userTables(ask: Ask): Promise<readonly UserTable[]> {
   const outcome = await ask(
-    `SELECT table_schema, table_name FROM information_schema.tables
-WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ('pg_catalog', 'information_schema')
-AND table_schema NOT LIKE 'goldeneye%' ORDER BY 1, 2`,
+    `SELECT table_schema, table_name FROM information_schema.tables WHERE table_type = 'BASE TABLE' AND ${OF_USERS} ORDER BY 1, 2`,
   )
   if (outcome.kind !== 'rows') return []
   return outcome.rows.map(([schema, name]) => ({ schema: schema ?? '', name: name ?? '' }))

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { Redactor } from '../../../campaign/events/redact-events.js'
 import { Doubts } from '../../../campaign/shadow/doubts.js'
+import { MADE, MadeValues } from '../../../campaign/shadow/made-values.js'
 import { differingTables } from '../../../campaign/shadow/same-start.js'
 import { Shadow } from '../../../campaign/shadow/shadow.js'
 import { Speeds } from '../../../campaign/shadow/speeds.js'
@@ -148,6 +149,7 @@ async function compareTraffic(
   await refuseSame(today.ask, ask, [endpoint, candidate])
   const say = (detail: string) => remark(run, detail)
   const doubts = new Doubts()
+  const made = new MadeValues(ask, doubts)
   if (isAgain) doubts.add('the comparison began again, and what had waited was not sent')
   const differing = today.ask ? await differingTables(today.ask, ask, doubts) : []
   for (const detail of differing.slice(0, TOLD_MAX)) {
@@ -170,7 +172,7 @@ async function compareTraffic(
   const from = { workload: NAME, index: 0, seed: '0' }
   process.send?.(BEGUN)
   await new Shadow({
-    ...{ from, sides, today: today.facts, known, log, totals, doubts, speeds, privacy },
+    ...{ from, sides, today: today.facts, known, log, totals, doubts, made, speeds, privacy },
     investigation: {
       ...investigation,
       // What another version of DuckDB changes is what the user wants to know.
@@ -195,6 +197,7 @@ async function compareTraffic(
   for (const [found, { count }] of log.shown)
     if (count > 1) say(`${found} shows in ${plural(count, 'statement')} of the applications`)
   for (const doubt of doubts.all.slice(0, TOLD_MAX)) say(`differences prove nothing in ${doubt}`)
+  if (made.all.length > 0) say(`not compared, because ${MADE}: ${made.all.join(', ')}`)
   for (const change of speeds.changes()) record.emit({ type: 'version-change', ...change })
   const elapsedMs = clock.nowMs() - startedMs
   record.emit(totals.finished(from, { elapsedMs, notJudgedBy: [], skipped: [] }))

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { Order, type Turn } from '../../../../src/campaign/shadow/order.js'
 
 /** A place for turns, which say what they have done. */
-function newOrder() {
+function newOrder(nowMs = () => performance.now()) {
   const done: string[] = []
-  const order = new Order(() => performance.now())
+  const order = new Order(nowMs)
   const add = (name: string, turn: Partial<Turn>, act: () => unknown = () => undefined) =>
     order.push({
       ...{ session: 1, sentAt: 0, answeredAt: 0, onlyReads: false, ...turn },
@@ -48,4 +48,22 @@ test('what should have come later says that it was ahead', async () => {
   add('second', { session: 2, sentAt: 3, answeredAt: 4 }, lock.release)
   await order.room(true)
   expect(done.toSorted()).toEqual(['first', 'second ahead'])
+})
+
+test('a read does not pass an earlier change that waits behind a read', async () => {
+  const { order, add, done } = newOrder(() => 0)
+  const { released, release } = newLock()
+  add('slow read', { onlyReads: true, sentAt: 1, answeredAt: 2 }, () => released)
+  add('change', { sentAt: 3, answeredAt: 4 })
+  add('read', { session: 2, onlyReads: true, sentAt: 5, answeredAt: 6 })
+  release()
+  await order.room(true)
+  expect(done).toEqual(['slow read', 'change', 'read'])
+})
+
+test('large requests fill the room as many do', async () => {
+  const { order, add, done } = newOrder()
+  for (const name of ['a', 'b', 'c']) add(name, { bytes: 40 << 20 })
+  await order.room()
+  expect(done).toContain('a')
 })

@@ -1,0 +1,78 @@
+import {
+  closingOf,
+  nameOf,
+  type PlacedToken,
+  placedTokens,
+  splitAtCommas,
+} from '../../judge/determined/query-tokens.js'
+import { unstableCall, unstableFunctions } from '../../judge/determined/volatile.js'
+
+export interface TableColumn {
+  readonly name: string
+  /** What the server puts there by itself: the next number, a clock or a random value, or the time in a trigger. */
+  readonly made: 'number' | 'default' | 'trigger' | undefined
+}
+
+type Tokens = readonly PlacedToken[]
+
+/** DuckDB's, and these of PostgreSQL. */
+const UNSTABLE = unstableFunctions({
+  volatile: new Set(['clock_timestamp', 'timeofday', 'uuid_generate_v1', 'uuid_generate_v4']),
+  withinQuery: new Set(['statement_timestamp']),
+})
+const AFTER_SET = new Set(['WHERE', 'FROM', 'RETURNING'])
+
+/**
+ * The columns that a statement fills with what each server makes by itself. `isElsewhere`: it has such a value in another
+ * place, too, so that any row may be another one.
+ */
+export function madeColumns(sql: string, columns: readonly TableColumn[]) {
+  const all = placedTokens(sql)
+  const end = all.findIndex(({ word, depth }) => word === 'RETURNING' && depth === 0)
+  const tokens = end < 0 ? all : all.slice(0, end)
+  const listed = listedIn(tokens) ?? columns.map(({ name }) => name.toLowerCase())
+  const given = [...inserted(tokens, listed), ...assigned(tokens)]
+  const isInsert = tokens.some(({ word }) => word === 'INSERT' || word === 'COPY')
+  const isMade = ({ name: spelled, made }: TableColumn) => {
+    const name = spelled.toLowerCase()
+    const values = given.filter(([column]) => column === name).map(([, value]) => value)
+    if (made === 'trigger' || values.some(isUnstable)) return true
+    const isLeftOut = isInsert && values.length === 0
+    return made !== undefined && (isLeftOut || values.some(([first]) => first?.word === 'DEFAULT'))
+  }
+  const placed = new Set(given.flatMap(([, value]) => value))
+  const isElsewhere = isUnstable(tokens.filter((token) => !placed.has(token)))
+  return { made: columns.filter(isMade), isElsewhere }
+}
+
+export function isUnstable(tokens: Tokens): boolean {
+  return unstableCall(tokens, UNSTABLE) !== undefined
+}
+
+/** The names in the brackets before VALUES. */
+function listedIn(tokens: Tokens): readonly string[] | undefined {
+  const open = tokens.findIndex(({ text, word }) => text === '(' || word === 'VALUES')
+  return tokens[open]?.text === '(' ? itemsAt(tokens, open).map(([one]) => nameOf(one)) : undefined
+}
+
+function itemsAt(tokens: Tokens, open: number): readonly Tokens[] {
+  return splitAtCommas(tokens.slice(open + 1, closingOf(tokens, open)))
+}
+
+function inserted(tokens: Tokens, listed: readonly string[]) {
+  const given: (readonly [string, Tokens])[] = []
+  let at = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
+  for (; at >= 0 && tokens[at + 1]?.text === '('; at = closingOf(tokens, at + 1) + 1)
+    for (const [place, value] of itemsAt(tokens, at + 1).entries())
+      given.push([listed[place] ?? '', value])
+  return given
+}
+
+function assigned(tokens: Tokens) {
+  const set = tokens.findIndex(({ word, depth }) => word === 'SET' && depth === 0)
+  const rest = set < 0 ? [] : tokens.slice(set + 1)
+  const end = rest.findIndex(({ word, depth }) => depth === 0 && AFTER_SET.has(word))
+  return splitAtCommas(end < 0 ? rest : rest.slice(0, end))
+    .filter(([, second]) => second?.text === '=')
+    .map((one) => [nameOf(one[0]), one.slice(2)] as const)
+}

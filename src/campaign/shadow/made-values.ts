@@ -1,0 +1,214 @@
+import { serialize } from 'pg-protocol/dist/serializer.js'
+import { nameOf, placedTokens } from '../../judge/determined/query-tokens.js'
+import type { Outcome, Row, Rows } from '../../model/outcome.js'
+import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
+import { splitStatements } from '../../sql/split.js'
+import { type Doubts, tablesChanged } from './doubts.js'
+import { isUnstable, madeColumns, type TableColumn } from './made-columns.js'
+import { OIDS_OF_USERS } from './same-answer.js'
+import { type Ask, OF_USERS } from './user-tables.js'
+
+export const MADE = 'each server has stored its own clock, random values or numbers'
+const RETURNING = /^\s*(?:insert\s+into|update)\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\s\S]*\breturning\b/i
+const DEFINES = /^\s*(?:create|alter|drop)\b/i
+const FILLS = /\btable\b.*\b(?:add|select)\b/is
+const ASK_AGAIN_MS = 1_000
+/** Whole numbers and UUIDs, by which an index may find a row. */
+const KEY_OIDS = new Set([20, 21, 23, 2950])
+
+/** What both servers have answered to a change, and how the candidate gets a further request in the same transaction. */
+export interface Returned {
+  readonly today: Outcome | undefined
+  readonly candidate: Outcome | undefined
+  readonly send: (request: Buffer) => Promise<boolean>
+}
+
+/**
+ * Clocks, random values and numbers that a server makes and stores. Those that RETURNING shows are written into the rows of the candidate,
+ * because applications go on with them. For the others, the column is not compared any more.
+ */
+export class MadeValues {
+  /** By table, in lower case: the columns in which the two servers have values of their own. */
+  private readonly stored = new Map<string, Set<string>>()
+  private readonly columns = new Map<string, readonly TableColumn[]>()
+  private views: ReadonlyMap<string, string> | undefined
+
+  constructor(
+    private readonly ask: Ask,
+    private readonly doubts: Doubts,
+  ) {}
+
+  static isReturned(sql: string): boolean {
+    return RETURNING.test(sql)
+  }
+
+  /** For each text that the candidate has executed. */
+  async note(text: string, returned?: Returned): Promise<void> {
+    const all = splitStatements(text)
+    for (const { text: sql } of all) {
+      if (DEFINES.test(sql)) {
+        this.columns.clear()
+        this.views = undefined
+        if (FILLS.test(sql) && isUnstable(placedTokens(sql))) this.doubts.add(MADE, [sql])
+        continue
+      }
+      for (const table of tablesChanged(sql) ?? []) {
+        const { made, isElsewhere } = madeColumns(sql, await this.columnsOf(table))
+        if (isElsewhere || this.readsMade(sql)) this.doubts.addTable(table, MADE)
+        const same = returned && all.length === 1 ? await this.carry(sql, table, returned) : []
+        for (const { name } of made.filter((one) => !same.includes(one)))
+          this.stored.set(table, (this.stored.get(table) ?? new Set()).add(name.toLowerCase()))
+      }
+    }
+  }
+
+  /** The text with those of its views, and the columns of its tables that cannot be compared in its answer. */
+  async about(sql: string): Promise<{ readonly text: string; readonly made: ReadonlySet<string> }> {
+    this.views ??= new Map(
+      (
+        await this.rowsOf(
+          `SELECT lower(table_name), view_definition FROM information_schema.views WHERE ${OF_USERS}`,
+        )
+      ).map(([name, text]) => [name ?? '', text ?? '']),
+    )
+    const { views } = this
+    const texts = new Set([sql])
+    for (const text of texts) for (const name of namesIn(text)) texts.add(views.get(name) ?? sql)
+    const text = [...texts].join('\n;')
+    const made = this.storedIn(text)
+    for (const table of RETURNING.test(sql) ? (tablesChanged(sql) ?? []) : [])
+      for (const { name } of madeColumns(sql, await this.columnsOf(table)).made)
+        made.add(name.toLowerCase())
+    return { text, made }
+  }
+
+  /** For the report: `orders.created`. */
+  get all(): readonly string[] {
+    return [...this.stored].flatMap(([table, names]) => [...names].map((one) => `${table}.${one}`))
+  }
+
+  private storedIn(sql: string): Set<string> {
+    return new Set(namesIn(sql).flatMap((name) => [...(this.stored.get(name) ?? [])]))
+  }
+
+  /** Whether a change chooses its rows by such a column, or copies it. */
+  private readsMade(sql: string): boolean {
+    const [made, names] = [this.storedIn(sql), namesIn(sql)]
+    const from = names.findIndex((name) => name === 'where' || name === 'select')
+    return from >= 0 && names.slice(from).some((name) => made.has(name))
+  }
+
+  /** Gives the columns that are equal afterwards. Numbers are left alone: another row may have today's. */
+  private async carry(sql: string, table: string, { today, candidate, send }: Returned) {
+    if (today?.kind !== 'rows' || candidate?.kind !== 'rows') return []
+    if (today.rows.length !== candidate.rows.length) return []
+    const columns = await this.columnsOf(table)
+    const own = today.columns.map((one) => columns.find(({ name }) => name === one.name))
+    const shown = madeColumns(sql, columns).made.filter((one) => own.includes(one))
+    const differs = (column: TableColumn) => {
+      const at = own.indexOf(column)
+      return today.rows.some((row, index) => row[at] !== candidate.rows[index]?.[at])
+    }
+    const carried = shown.filter(
+      (one) => differs(one) && one.made !== 'number' && one.made !== 'trigger',
+    )
+    const set = carried.map((one) => own.indexOf(one))
+    const where = today.columns.flatMap(({ type }, at) =>
+      set.includes(at) || (own[at] && type.kind === 'pg' && KEY_OIDS.has(type.oid)) ? at : [],
+    )
+    const target = RETURNING.exec(sql)?.[1] ?? ''
+    const isCarried =
+      set.length > 0 && (await send(updates(target, today, { candidate, set, where })))
+    return shown.filter((one) => !differs(one) || (isCarried && carried.includes(one)))
+  }
+
+  private async columnsOf(table: string): Promise<readonly TableColumn[]> {
+    const known = this.columns.get(table)
+    if (known) return known
+    const name = quoteString(table)
+    const triggers = await this.rowsOf(
+      `SELECT 1 FROM information_schema.triggers WHERE lower(event_object_table) = ${name}`,
+    )
+    const rows = await this.rowsOf(
+      `SELECT column_name, column_default, data_type, is_identity FROM information_schema.columns WHERE ${OF_USERS} AND lower(table_name) = ${name} ORDER BY table_schema, ordinal_position`,
+    )
+    const columns = rows.map((row) => ({
+      name: row[0] ?? '',
+      made: madeBy(row, triggers.length > 0),
+    }))
+    this.columns.set(table, columns)
+    // The transaction that makes the table may still be open.
+    if (rows.length === 0) setTimeout(() => this.columns.delete(table), ASK_AGAIN_MS).unref()
+    return columns
+  }
+
+  private async rowsOf(sql: string): Promise<readonly Row[]> {
+    const outcome = await this.ask(sql)
+    return outcome.kind === 'rows' ? outcome.rows : []
+  }
+}
+
+function madeBy([, preset, type, isIdentity]: Row, hasTrigger: boolean): TableColumn['made'] {
+  if (hasTrigger && /^time/i.test(type ?? '')) return 'trigger'
+  if (isIdentity === 'YES' || /\bnextval\b/i.test(preset ?? '')) return 'number'
+  return isUnstable(placedTokens(preset ?? '')) ? 'default' : undefined
+}
+
+function namesIn(sql: string): readonly string[] {
+  return placedTokens(sql).map(nameOf)
+}
+
+/** An UPDATE for each row. The values travel as they came, in text or binary. */
+function updates(
+  target: string,
+  { columns, rows }: Rows,
+  { candidate, set, where }: { candidate: Rows; set: number[]; where: number[] },
+): Buffer {
+  const messages = rows.flatMap((row, index) => {
+    const theirs = candidate.rows[index] ?? []
+    const known = where.filter((at) => theirs[at] !== null)
+    if (!set.every((at) => known.includes(at))) return []
+    const places = [...set, ...known]
+    const equal = places.map((at, n) => `${quoteIdentifier(columns[at]?.name ?? '')} = $${n + 1}`)
+    const text = `UPDATE ${target} SET ${equal.slice(0, set.length).join(', ')} WHERE ${equal.slice(set.length).join(' AND ')}`
+    const declared = places.map((at) => columns[at]?.type).filter((type) => type?.kind === 'pg')
+    const values = places.map((at, n) => {
+      const cell = (n < set.length ? row : theirs)[at] ?? null
+      return cell !== null && declared[n]?.format === 'binary' ? Buffer.from(cell, 'latin1') : cell
+    })
+    const types = declared.map(({ oid }) => (oid < OIDS_OF_USERS ? oid : 0))
+    return [serialize.parse({ text, types }), serialize.bind({ values }), serialize.execute()]
+  })
+  return Buffer.concat([...messages, serialize.sync()])
+}
+
+/** Both answers with one and the same value in these columns. Whether a cell is NULL is still compared. */
+export function withoutMade(
+  answers: readonly [readonly Outcome[], readonly Outcome[]],
+  made: ReadonlySet<string>,
+): readonly (readonly Outcome[])[] {
+  return answers.map((outcomes) =>
+    outcomes.map((outcome, index) => {
+      const first = answers[0][index]
+      if (outcome.kind !== 'rows' || first?.kind !== 'rows') return outcome
+      const same = first.columns.map(({ name }, at) =>
+        made.has(name.toLowerCase()) ? first.rows.find((row) => row[at] !== null)?.[at] : undefined,
+      )
+      const rows = outcome.rows.map((row) => row.map((cell, at) => cell && (same[at] ?? cell)))
+      return { ...outcome, rows }
+    }),
+  )
+}
+
+/** Whether a text does more with these columns than to select them: it filters, sorts or computes. */
+export function usesMade(text: string, made: ReadonlySet<string>, said?: Outcome): boolean {
+  const selected = said?.kind === 'rows' ? said.columns.map(({ name }) => name.toLowerCase()) : []
+  const named = namesIn(text)
+  const count = (names: readonly string[], name: string) =>
+    names.filter((one) => one === name).length
+  const isComputed = /\b(?:copy|row_to_json|to_jsonb?|jsonb?_agg)\b/i.test(text)
+  const hasStar = /(?:\bselect\s+|[.,]\s*)\*/i.test(text)
+  return [...made].some(
+    (name) => isComputed || count(named, name) > (hasStar ? 0 : count(selected, name)),
+  )
+}
