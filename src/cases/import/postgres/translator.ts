@@ -106,9 +106,8 @@ export class Translator {
       const from = as('List', as('RangeFunction', fromClause?.[0])?.functions?.[0])?.items?.[0]
       const call = as('FuncCall', fromClause ? from : as('ResTarget', only)?.val)
       const called = others.length === 0 ? namesIn(call?.funcname).at(-1) : undefined
-      return called && /^(?:set_config|setval|pg_(?!timezone_names)\w+)$/.test(called)
-        ? [`only PostgreSQL has ${called}()`]
-        : [source.written()]
+      const own = fromClause ? /^pg_restore_\w+_stats$/ : /^(?:set_config|setval|pg_\w+)$/
+      return called && own.test(called) ? [`only PostgreSQL has ${called}()`] : [source.written()]
     },
     CopyStmt: (source, { options = [] }) => {
       const names = options.map((one) => as('DefElem', one)?.defname?.toUpperCase() ?? '')
