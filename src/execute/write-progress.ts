@@ -14,7 +14,7 @@ const DONE: Outcome = { kind: 'done', affected: undefined }
 /** How long a cluster may take to elect a leader and to let clients write again. */
 const WRITES_WITHIN_MS = 120_000
 
-/** After so many answers for each client without one acknowledged write, the endpoint takes none. A commit to a lake has fifty. */
+/** After this number of answers for each client without one acknowledged write, the endpoint takes none. A commit to a lake has fifty. */
 const ANSWERS_IN_VAIN_MAX = 200
 
 /** Counts the writes of clients that run at once, for those that wait for them. */

@@ -45,7 +45,7 @@ class StatementTimers {
 const CANCEL_AGAIN_MS = 500
 /** An answer that keeps coming may take this many time limits. Then it is one without end. */
 const LIMITS_MAX = 10
-/** A server may say nothing until all statements of a text are done, so a text gets a time limit for each so many. */
+/** A server may say nothing until all statements of a text are done, so this number of them share one time limit. */
 const STATEMENTS_IN_LIMIT = 200
 
 const hasMore = ({ text }: WireStatement, count: number) => splitStatements(text).length > count
