@@ -64,10 +64,15 @@ export class TrafficWriter {
     this.writing ??= pause(TOGETHER_MS).then(() => this.write())
   }
 
+  /** Resolves when all that was added is written. */
+  async written(): Promise<void> {
+    while (this.writing) await this.writing
+  }
+
   /** Resolves when all is written. What comes later is dropped. */
   async close(): Promise<void> {
     this.isClosed = true
-    while (this.writing) await this.writing
+    await this.written()
     await this.file?.close()
     this.file = undefined
   }

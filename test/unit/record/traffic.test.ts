@@ -59,7 +59,7 @@ test('without room a session is left out until it rests and there is room again'
   for (let request = 0; request < 6; request += 1) {
     session.client(query('SELECT 1'))
     session.server(ready)
-    await writer.close()
+    await writer.written()
   }
   writer.add('end', 0)
   await writer.close()
