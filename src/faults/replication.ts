@@ -24,7 +24,7 @@ export const RECOVERY = {
     { kind: 'ends', writes: 'lost' },
   ),
   'last-writes-repeated': ofCluster(
-    'when a node is killed, the last write of each of its clients is done again',
+    'when a node is killed, the last UPDATEs of its clients are done again',
     { kind: 'ends', writes: 'repeated' },
   ),
   'restart-loses-changes': ofCluster('a node that starts again lacks the last changes of the log', {

@@ -1,5 +1,4 @@
 import type { ClusterFault } from '../../faults/cluster-fault.js'
-import { CHANGES_ROWS } from '../../faults/shapes.js'
 import type { Entry, Execute } from './entry.js'
 
 /** The entries for a node that starts. They are as they were unless a mutant is on that is about this. */
@@ -16,17 +15,22 @@ export function entriesAtStart(
   )
 }
 
-/** With one mutant, the last write of each client of a node that is down. */
+/**
+ * A DELETE or the INSERT of a key does no harm the second time, and neither does an UPDATE of a row that is deleted later. Among so
+ * many UPDATEs, some do.
+ */
+const REPEATED_COUNT = 50
+
+/** With one mutant, the last UPDATEs of the clients of a node that is down. */
 export function repeatedAtEnd(
   fault: ClusterFault | undefined,
   node: string,
   entries: readonly Entry[],
 ): readonly Entry[] {
   if (fault?.kind !== 'ends' || fault.writes !== 'repeated') return []
-  const own = executing(entries, CHANGES_ROWS).filter(({ session }) =>
-    session.startsWith(`${node}.`),
-  )
-  return [...new Map(own.map((entry) => [entry.session, entry])).values()]
+  return executing(entries, /^\s*update\b/i)
+    .filter(({ session }) => session.startsWith(`${node}.`))
+    .slice(-REPEATED_COUNT)
 }
 
 function executing(entries: readonly Entry[], statements: RegExp): readonly Execute[] {
