@@ -8,7 +8,7 @@ inputs:
     description: The last release as a target, or the reports of an earlier run. What they show, too, does not fail the job
     default: ""
   command:
-    description: The command and its flags, as in a shell
+    description: The command and its flags. Quotes keep words together, and nothing is expanded
     default: run --seed 1 --cases 26
   artifact:
     description: The name under which the reports are kept. Each job of a matrix needs its own
@@ -26,7 +26,8 @@ runs:
         GOLDENEYE_SUBJECT: ${{ inputs.subject }}
         GOLDENEYE_BASELINE: ${{ inputs.baseline }}
         GOLDENEYE_WAIT: 60s
-      run: eval 'node "$GITHUB_ACTION_PATH/dist/src/cli/main.js"' "$COMMAND"
+      # xargs reads quotes and executes nothing of the text. It does not start goldeneye, because it would change the exit code.
+      run: words=$(xargs printf '%s\n' <<<"$COMMAND"); mapfile -t words <<<"$words"; node "$GITHUB_ACTION_PATH/dist/src/cli/main.js" "${words[@]}"
     - name: Keep the reports
       if: always()
       uses: actions/upload-artifact@v4

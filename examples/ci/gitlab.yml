@@ -9,7 +9,8 @@ goldeneye:
   script:
     - test ! -e package-lock.json || npm ci
     - test -e node_modules/.bin/goldeneye || npm install --no-save "$GOLDENEYE_PACKAGE"
-    - eval "npx goldeneye $GOLDENEYE_COMMAND"
+    # xargs reads quotes and executes nothing of the text.
+    - words=$(xargs printf '%s\n' <<<"$GOLDENEYE_COMMAND"); mapfile -t words <<<"$words"; npx goldeneye "${words[@]}"
   artifacts:
     when: always
     paths:

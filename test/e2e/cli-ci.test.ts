@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runsIn } from '../../src/report/runs.js'
@@ -41,7 +41,7 @@ test(
         GITHUB_ACTIONS: 'true',
         GITHUB_ACTION_PATH: ROOT,
         GITHUB_STEP_SUMMARY: join(place.folder, page),
-        COMMAND: "run types --seed 1 --cases 1 --name 'two words'",
+        COMMAND: 'run types --seed 1 --cases 1 --name "two $(touch executed) words"',
         GOLDENEYE_SUBJECT: subject,
         GOLDENEYE_BASELINE: baseline,
       })
@@ -49,6 +49,7 @@ test(
 
     const red = await act('', 'red.md')
     expect([red.code, red.stdout]).toEqual([1, expect.stringMatching(/^::error file=reports\//m)])
+    expect(existsSync(join(place.folder, 'executed'))).toBe(false)
     expect(pageOf('red.md')).toMatch(/^# 1 finding after .*\n\n## GE-.*\n\n```sql\nSELECT .*24:00/)
 
     const again = await goldeneye(place, ['run', '--last-failed', '--reduce-budget', '0'])
@@ -75,14 +76,14 @@ test(
 
 test("the GitLab template's own script, and the files that its job keeps", TIMEOUT, async () => {
   const place = newPlace()
-  writeFileSync(join(place.folder, 'a session.sql'), 'SELECT 1 AS one;\n')
+  writeFileSync(join(place.folder, 'a $(session).sql'), 'SELECT 1 AS one;\n')
   mkdirSync(join(place.folder, 'node_modules/.bin'), { recursive: true })
   symlinkSync(MAIN, join(place.folder, 'node_modules/.bin/goldeneye'))
   const script = linesOf('examples/ci/gitlab.yml', /^ {4}- (\w.* .*)$/gm)
   const kept = linesOf('examples/ci/gitlab.yml', /^ +(?:junit|codequality): (.+)$/gm)
   expect([script.length, kept.length]).toEqual([3, 2])
   const ran = await job(place, [...script, `ls ${kept.join(' ')}`], {
-    GOLDENEYE_COMMAND: "replay 'a session.sql'",
+    GOLDENEYE_COMMAND: 'replay "a $(session).sql"',
     GOLDENEYE_SUBJECT: 'duckdb',
   })
   expect([ran.code, ran.stderr]).toEqual([0, expect.not.stringContaining('rror')])
