@@ -148,6 +148,7 @@ export class Redactor {
       type: 'finding-closed',
       finding: event.finding,
       id: event.id,
+      cause: event.cause,
       status: event.status,
       ...(event.observed !== undefined && { observed: WITHHELD }),
       case: printCase(smallest),

@@ -111,6 +111,7 @@ const told: readonly EventBody[] = [
     type: 'finding-closed',
     finding: 'F1',
     id: 'GE-7f3a9c21',
+    cause: 'GE-00000001',
     status: 'confirmed',
     case: printCase(CASE),
     originalCase: printCase(CASE),
@@ -178,4 +179,11 @@ test('equal answers have equal digests whatever their order and spelling, others
   expect(read?.subject).toBe(read?.reference)
   expect(read?.reference).not.toBe(steps(2)[2]?.reference)
   expect(read?.text).toMatch(/^SELECT s, i FROM t WHERE s = \$1$/)
+})
+
+test('a finding keeps its cause, or each of its symptoms would count as one more', () => {
+  const events = emitted(new Redactor(new Uint8Array([1])))
+  expect(events.find(({ type }) => type === 'finding-closed')).toMatchObject({
+    cause: 'GE-00000001',
+  })
 })
