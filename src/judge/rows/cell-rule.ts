@@ -103,7 +103,12 @@ function readerOf(rule: CellRule, index: number, columns: readonly Column[]): (r
 
 function asBag(cell: Cell, column: Column | undefined): Cell {
   if (cell === null) return null
-  if (!isContainer(column) || cell.startsWith('?')) return [...cell].sort().join('')
+  // Elements in DuckDB's own text may have commas, so it is compared in pieces that any order of the elements gives.
+  if (isContainer(column) && cell.startsWith('?'))
+    return cell.replaceAll(/(?<=^\?"[[{]).*(?=[\]}]"(?: as |$))|(?<=" as ).*/gs, (all) =>
+      all.split(', ').sort().join(', '),
+    )
+  if (!isContainer(column)) return [...cell].sort().join('')
   return `${cell[0]}${[...elementsOf(cell)].sort().join(', ')}${cell.at(-1)}`
 }
 
