@@ -164,7 +164,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
         ? 'see below what was left out and why, or name another workload'
         : incidents.length > 0
           ? 'see below what keeps goldeneye from running cases there, or give it more time with --duration'
-          : 'give it more time with --duration'
+          : 'give it more time with --duration; a shard may also need more --cases to get one'
     return { reason: 'no case was finished', next }
   }
   const failed = failures.reduce((sum, { count }) => sum + count, 0)

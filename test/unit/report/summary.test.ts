@@ -257,7 +257,7 @@ test('what proves nothing says what to do next', () => {
     nextOf(finishedCase(1, { verdicts: [], notJudgedBy: ['constants'] })),
   ]).toEqual([
     'look why lab ended, start it again, and run this once more',
-    'give it more time with --duration',
+    'give it more time with --duration; a shard may also need more --cases to get one',
     'do away with the reason, or judge without it: name the others with --oracle',
     'see below what was left out and why, or name another workload',
     'name another one with --oracle, or a workload that it judges; some judge only with --reference none',
