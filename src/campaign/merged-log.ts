@@ -2,7 +2,7 @@ import { Causes } from '../findings/causes.js'
 import { recordedCauses } from '../findings/recorded-causes.js'
 import { UsageError } from '../model/errors.js'
 import type { EventOf, RunEvent } from '../report/events.js'
-import { of, summarize } from '../report/summary.js'
+import { summarize } from '../report/summary.js'
 import { caseKey, type Shard } from './schedule.js'
 
 /** What all logs of one run must have in common: without that, they have other cases. */
@@ -33,8 +33,8 @@ export function mergedLog(logs: readonly Log[]) {
   const [first, ...others] = parts
   if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
   for (const { started } of others) refuseOther(first.started, started)
-  const all = parts.flatMap(({ log }) => of(log, 'finding-closed'))
-  const causes = recordedCauses(all, new Causes(), new Causes())
+  const inOrder = parts.map(({ log }) => log)
+  const causes = recordedCauses(inOrder, new Causes(), new Causes())
   const names = new Map<string, string>()
   const finished = new Set<string>()
   const merged = parts

@@ -1,18 +1,29 @@
-import { gravityOf } from '../model/gravity.js'
-import { type Plan, statementsOf } from '../model/plan.js'
+import type { Plan } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
 import { featuresOfCase } from './identity/case-features.js'
 import {
-  constantFault,
   type DifferenceKey,
   formOf,
   isOfAnyStatement,
-  isOfOneValue,
   symptomOf,
 } from './identity/difference-key.js'
 import type { Finding } from './investigate/investigate.js'
-import { isUnanswered } from './unanswered.js'
+import {
+  alwaysOf,
+  atSight,
+  errorOf,
+  familyOf,
+  faultsOf,
+  isUnsent,
+  type Look,
+  mannerOf,
+  selectsValue,
+  silenceOf,
+  symptomsOf,
+  upstreamOf,
+  valueFaults,
+} from './looks.js'
 
 /**
  * When this many differences in a row that look alike had the same cause, further ones are taken for it, too, whatever their
@@ -21,10 +32,10 @@ import { isUnanswered } from './unanswered.js'
 const SAME_IN_A_ROW = 3
 
 /** What is known of a finding, also from the log of another process. */
-type FoundCase = Pick<Finding, 'id' | 'status' | 'case'> & { readonly reduction?: unknown }
-
-/** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
-type Look = string | undefined | false
+interface FoundCase extends Pick<Finding, 'id' | 'status' | 'case'> {
+  readonly reduction?: { readonly minimal: boolean }
+  readonly attribution?: { readonly diagnosis?: string }
+}
 
 type Features = ReadonlySet<string>
 
@@ -48,12 +59,14 @@ export class Causes {
     const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
     const plan = { ...evidence.plan, steps: only(evidence.plan.steps) }
     const features = () => withTypesAnywhere(featuresOfCase(plan, only(evidence.reference.records)))
-    const symptoms = isNarrow ? [symptomOf(key), silenceOf(key)] : symptomsOf(key)
+    const symptoms = isNarrow
+      ? [symptomOf(key), silenceOf(key)]
+      : [...symptomsOf(key), atSight(key)]
     const found = this.find([key.kind, formOf(key), ...symptoms], features)
     if (found !== undefined || isNarrow) return found
     // A statement that only selects a value is as small as it can be, and says how far the cause reaches.
     const id = this.find(valueFaults(plan, key), features)
-    if (id !== undefined) this.explainByFeatures(id, plan, key)
+    if (id !== undefined && selectsValue(plan, key)) this.explainByFeatures(id, plan, key)
     return id
   }
 
@@ -70,10 +83,10 @@ export class Causes {
       finding.id,
       formOf(first),
       formOf(smallest),
-      (isOfAnyStatement(smallest) || isOfAnyValue) && symptomOf(smallest),
+      (isOfAnyStatement(smallest) || isOfAnyValue || smallest.kind === 'invariant') &&
+        symptomOf(smallest),
       (isOfAnyValue || !smallest.uses?.length) && alwaysOf(smallest),
-      ...valueFaults(plan, smallest),
-      ownVerbOf(smallest),
+      ...faultsOf(plan, smallest, finding.attribution?.diagnosis),
       !isUnsent(plan, smallest) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
     if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest)
@@ -90,18 +103,32 @@ export class Causes {
     this.explain(id, [kind])
   }
 
-  /** A smallest case has nothing by chance, so one that has all features of an earlier one has its cause. */
+  /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
   private causeOf(finding: FoundCase, key: DifferenceKey): string {
     const { plan } = finding.case
-    const features = isFleeting(finding) ? new Set(['fleeting']) : featuresOfCase(plan)
+    const features = featuresOf(finding)
     // Where the statement does not matter, what it has in common with an earlier one does not either.
     const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
+    const error = errorOf(key)
     const id =
       this.find([finding.id, ...symptomsOf(key)], () => withTypesAnywhere(features)) ??
-      this.find([family, ...valueFaults(plan, key), ownVerbOf(key)], () => features) ??
-      finding.id
-    if (features.size > 0) this.explain(id, [family], features)
-    return id
+      this.find(
+        [...faultsOf(plan, key, finding.attribution?.diagnosis), error, family],
+        () => features,
+      ) ??
+      this.narrower(family, neededOf(features))
+    // What only follows from a fault says nothing of how far that reaches.
+    const upstream = finding.reduction?.minimal && this.find(upstreamOf(plan, key), () => NOTHING)
+    if (id === undefined && upstream) return upstream
+    const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
+    if (needs.size > 0) this.explain(id ?? finding.id, [family, error], needs)
+    return id ?? finding.id
+  }
+
+  /** An earlier cause that needed all of these features, and more. A single one is too often there by chance. */
+  private narrower(look: Look, features: Features): string | undefined {
+    const rules = (look && tellingIn(features).length > 1 && this.rules.get(look)) || []
+    return rules.find(({ needs }) => !needs.has(UNREDUCED) && isAllIn(features, needs))?.id
   }
 
   /**
@@ -111,8 +138,11 @@ export class Causes {
   private explainByFeatures(id: string, plan: Plan, key: DifferenceKey): void {
     const needs = withTypesAnywhere(featuresOfCase(plan))
     const silence = !isOfAnyStatement(key) && needs.size > 0 && silenceOf(key)
-    const isTelling = plan.steps.length === 1 && [...needs].some((one) => !EVERYWHERE.test(one))
-    this.explain(id, [silence, isTelling && symptomOf(key)], needs)
+    const telling = plan.steps.length === 1 ? tellingIn(needs) : []
+    // A second fault that needs none of this shows in other statements, too. One of a type may be in any column of a wide row.
+    const how = selectsValue(plan, key) ? /^delivery:/ : /^(?!type:)/
+    const family = !isOfAnyStatement(key) && telling.some((one) => how.test(one)) && atSight(key)
+    this.explain(id, [silence, telling.length > 0 && symptomOf(key), family], needs)
   }
 
   private explain(id: string, looks: readonly Look[], needs = NOTHING): void {
@@ -124,7 +154,7 @@ export class Causes {
   private find(looks: readonly Look[], features: () => Features): string | undefined {
     const rules = looks.flatMap((look) => (look && this.rules.get(look)) || [])
     const there = rules.some(({ needs }) => needs.size > 0) ? features() : NOTHING
-    return rules.find(({ needs }) => [...needs].every((one) => there.has(one)))?.id
+    return rules.find(({ needs }) => isAllIn(needs, there))?.id
   }
 
   private count(look: string, id: string): number {
@@ -136,75 +166,40 @@ export class Causes {
 }
 
 /** Most generated queries have these. */
-const EVERYWHERE = /^(?:type:(?:INTEGER|VARCHAR)|WHERE|function:range)$/
+const EVERYWHERE = /^(?:type:(?:INTEGER|VARCHAR)|WHERE|WITH|function:range)$/
+
+function tellingIn(features: Features): readonly string[] {
+  return [...withTypesAnywhere(features)].filter((one) => !EVERYWHERE.test(one))
+}
+
+/** Without the types that a reduction gives to every column whose type does not matter, unless nothing else is there. */
+function neededOf(features: Features): Features {
+  const meant = [...features].filter((one) => !/^column:(?:INTEGER|VARCHAR)$/.test(one))
+  return meant.length > 0 ? new Set(meant) : features
+}
+
+function isAllIn(some: Features, all: Features): boolean {
+  return [...some].every((one) => all.has(one))
+}
+
+const UNREDUCED = 'unreduced'
+
+/**
+ * A case that did not become small in time has its columns by chance, and a wrong spelling of one type must not explain its lost
+ * rows. It is like another such case that has all features of its last step.
+ */
+function featuresOf(finding: FoundCase, fromStep = 0): Features {
+  if (isFleeting(finding)) return new Set(['fleeting'])
+  const { plan } = finding.case
+  const all = featuresOfCase({ ...plan, steps: plan.steps.slice(fromStep) })
+  if (finding.reduction?.minimal !== false) return all
+  const isMeant = (one: string) => !EVERYWHERE.test(one) && !/^(?:cast|column):/.test(one)
+  return new Set([...[...all].filter(isMeant), UNREDUCED])
+}
 
 /** What comes and goes or needs several clients is not reduced, and shows in another statement each time. */
 function isFleeting({ reduction, status, case: { plan } }: FoundCase): boolean {
   return !reduction && (status === 'flaky' || plan.clients !== undefined)
-}
-
-/** How it looks in any statement. A value that is wrong by itself is wrong inside of a list, too. */
-function symptomsOf(key: DifferenceKey): readonly Look[] {
-  const alone = { ...key, shows: key.shows.replace(/(?: in [A-Z]+)+:/, ':') }
-  return [symptomOf(key), symptomOf(alone), mannerOf(key), alwaysOf(key), silenceOf(key)]
-}
-
-/** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not. */
-function alwaysOf(key: DifferenceKey): Look {
-  return constantFault(key)?.replace(/ n$/, '')
-}
-
-function silenceOf({ kind }: DifferenceKey): Look {
-  return isUnanswered({ mismatch: kind }) && `no answer: ${kind}`
-}
-
-/** A fault in the data or in a query shows as lost rows, as wrong values, or in whether a constraint is violated. */
-function familyOf({ kind, shows }: DifferenceKey): Look {
-  const isOfContents = gravityOf(kind) <= gravityOf('value') || shows.includes('error constraint')
-  return `family: ${isOfContents ? 'contents' : kind}`
-}
-
-/** How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. */
-function mannerOf({ kind, shows }: DifferenceKey): Look {
-  const how = shows.replace(/^.*: /, '')
-  return kind === 'value' && !VAGUE.test(how) && `manner: ${how}`
-}
-
-const VAGUE =
-  /^(?:another|misread|NULL became|(?:a value|empty) became no value|a value became NULL)/
-
-/** What a server does wrong with values of more types than this one, or with all of this type. Empty unless a value is only selected. */
-function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
-  if (!selectsValue(plan, key)) return []
-  const { kind, shows, types } = key
-  // It has one way to fail at what it cannot send. It may have another for prepared statements, and for COPY.
-  const way = statementsOf(plan)[0]?.delivery.replace(/prepared|pipeline/, 'extended')
-  if (isUnsent(plan, key)) return [`unsent: ${kind} ${way}`]
-  // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
-  const type = `type: ${way} ${types
-    .join()
-    .replace(/\(.*\)/s, '')
-    .replace(/\[.*/, '[]')}`
-  const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
-  const manner = mannerOf(key)
-  return [isMistaken && type, manner && `${manner}, alone`]
-}
-
-function isUnsent(plan: Plan, key: DifferenceKey): boolean {
-  const isSilent = isUnanswered({ mismatch: key.kind }) || key.kind === 'row-count'
-  return selectsValue(plan, key) && (isSilent || OWN_ERROR.test(key.shows))
-}
-
-const OWN_ERROR = /^error (?:other|internal|not-implemented) where rows was right$/
-
-/** A statement such as EXECUTE or DESCRIBE has code of its own in a server, whatever follows its first word. */
-function ownVerbOf(key: DifferenceKey): Look {
-  const verb = /^(?:EXECUTE|DEALLOCATE|DESCRIBE|SHOW|SUMMARIZE|EXPLAIN|CALL)\b/i.exec(key.skeleton)
-  return verb !== null && `${verb[0].toUpperCase()} ${symptomOf(key)}`
-}
-
-function selectsValue(plan: Plan, key: DifferenceKey): boolean {
-  return statementsOf(plan).length === 1 && isOfOneValue(key)
 }
 
 /** A value that the server cannot send is the same wherever it comes from: a cast, a parameter, or a column. */

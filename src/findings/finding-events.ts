@@ -65,6 +65,7 @@ export function findingEvents(
       ...(attribution && {
         attribution: attribution.sentence,
         blame: attribution.blame,
+        diagnosis: attribution.diagnosis,
         votes: attribution.votes.map(({ voter, says, detail }) => ({ voter, says, detail })),
       }),
     },
@@ -75,8 +76,8 @@ export function findingEvents(
 function toldSighting({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = differenceKeyOf(oracle, mismatch, { evidence, types: readAs })
-  const { skeleton, types, shows, limit, change, uses } = sighting
-  return { skeleton, types, shows, change, uses, ...(limit !== undefined && { limit }) }
+  const { skeleton, types, shows, limit, fault, change, uses } = sighting
+  return { skeleton, types, shows, limit, fault, change, uses }
 }
 
 /**

@@ -20,6 +20,7 @@ import {
   differenceKeyOf,
   symptomOf,
 } from './identity/difference-key.js'
+import { culprit } from './identity/signature.js'
 import { causeInData, withoutCause } from './investigate/cause-in-data.js'
 import {
   type Finding,
@@ -100,7 +101,7 @@ export class Findings {
     this.settings = { ...options.settings, onLost: (lost) => this.lost(lost) }
     const { before = [] } = options
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
-    const found = recordedCauses(closed, this.causes, this.elsewhere)
+    const found = recordedCauses([before], this.causes, this.elsewhere)
     const counted = closed.filter((event) => elsewhereText(event) === undefined)
     this.ids = new Set(counted.flatMap(({ id }) => found.get(id) ?? []))
     this.byAnswers = new Map(
@@ -391,7 +392,6 @@ function placeOf(trial: Trial | undefined): string {
   return JSON.stringify([mismatch, stepIndex])
 }
 
-function textOf({ mismatch: { stepIndex = -1 }, evidence: { plan } }: CaseDifference): string {
-  const step = plan.steps[stepIndex]
-  return step?.kind === 'statement' ? step.statement.sql : ''
+function textOf({ mismatch, evidence }: CaseDifference): string {
+  return culprit(mismatch, evidence.plan)
 }

@@ -9,7 +9,7 @@ import type { Mismatch, Oracle } from '../model/verdict.js'
 import { execute, judged, mismatchOf, type Sides, type TrialSettings } from '../trial/trial.js'
 import { findingFacts } from './identity/finding-facts.js'
 import { fingerprint, signatureLines } from './identity/fingerprint.js'
-import type { FoundMismatch } from './identity/signature.js'
+import { culprit, type FoundMismatch } from './identity/signature.js'
 import type { Finding } from './investigate/investigate.js'
 import { unanswered } from './unanswered.js'
 
@@ -37,8 +37,7 @@ function notAnswered(outcome: Outcome | undefined): Difference {
 }
 
 export function lostStatement({ plan, records }: LostConnection): string {
-  const step = plan.steps[records.at(-1)?.stepIndex ?? -1]
-  return step?.kind === 'statement' ? step.statement.sql : ''
+  return culprit(records.at(-1) ?? {}, plan)
 }
 
 /**

@@ -7,6 +7,7 @@ import { PatientTarget } from '../trial/patient-target.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import { type CaseDifference, differencesIn } from './differences.js'
+import { culprit } from './identity/signature.js'
 import { foundLoss, lossMismatch, lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
 import { isSureAtOnce, isUnanswered, unanswered } from './unanswered.js'
@@ -65,12 +66,12 @@ export class Losses {
 
   /** Whether a difference was written down when the connection was lost. */
   isWritten({ mismatch, evidence }: CaseDifference): boolean {
-    return isUnanswered(mismatch) && this.written.has(textAt(evidence.plan, mismatch))
+    return isUnanswered(mismatch) && this.written.has(culprit(mismatch, evidence.plan))
   }
 
   /** Says that a statement was lost too often for chance; undefined where it was not. */
   oftenText({ mismatch, evidence }: CaseDifference): string | undefined {
-    const times = this.times.get(textAt(evidence.plan, mismatch)) ?? 0
+    const times = this.times.get(culprit(mismatch, evidence.plan)) ?? 0
     if (!isUnanswered(mismatch) || times < LOST_OFTEN) return undefined
     return `${mismatch.summary}; ${times} times in this run, and not when it was run again`
   }
@@ -90,7 +91,7 @@ export class Losses {
     seen: readonly CaseDifference[],
     settings: TrialSettings,
   ): Promise<readonly WaitingDifference[]> {
-    const texts = new Set(seen.map(({ mismatch, evidence }) => textAt(evidence.plan, mismatch)))
+    const texts = new Set(seen.map(({ mismatch, evidence }) => culprit(mismatch, evidence.plan)))
     const open = this.waiting.splice(0).filter(({ lost }) => !texts.has(lostStatement(lost)))
     const found: WaitingDifference[] = []
     for (const { lost, from } of open) found.push(...(await this.found(lost, from, settings)))
@@ -145,9 +146,4 @@ export function observedText(
 /** Makes a reason such as `Nothing listens on ...` fit into a sentence. Names in capitals stay. */
 function lowerFirst(text: string): string {
   return /^[A-Z][a-z ]/.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
-}
-
-function textAt(plan: LostConnection['plan'], { stepIndex = -1 }: Mismatch): string {
-  const step = plan.steps[stepIndex]
-  return step?.kind === 'statement' ? step.statement.sql : ''
 }

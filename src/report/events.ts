@@ -273,6 +273,7 @@ const findingClosed = z.object({
       types: listOf(z.string()),
       shows: z.string(),
       limit: z.string().optional(),
+      fault: z.string().optional(),
       change: z.string().optional(),
       uses: listOf(z.string()).optional(),
     })
@@ -284,6 +285,8 @@ const findingClosed = z.object({
   attribution: z.string().optional(),
   /** What the votes say is at fault: engine, optimizer, unstable, node, wire, genuine. */
   blame: z.string().optional(),
+  /** What the subject does wrong, where a run has shown it: `an earlier SET has no effect`. */
+  diagnosis: z.string().optional(),
   /** Whether the smallest case, run again in other ways, agrees with the reference's first answer. */
   votes: listOf(voteSchema).default([]),
 })

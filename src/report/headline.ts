@@ -18,6 +18,7 @@ export interface Headlined {
   readonly sighting?: EventOf<'finding-closed'>['sighting']
   /** `DATE became oid 25`, `INSERT n n became UPDATE n`. */
   readonly shows?: readonly string[]
+  readonly diagnosis?: string
 }
 
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
@@ -25,7 +26,9 @@ export function headlineOf(finding: Headlined): string {
   const { mismatch } = finding
   const words = WORDS[mismatch.mismatch]?.(finding) ?? mismatch.summary
   const driver = stepOf(finding)?.driver
-  const said = driver === undefined ? words : `${driver} is affected: ${words}`
+  const said = [driver && `${driver} is affected`, finding.diagnosis, words]
+    .filter(Boolean)
+    .join(': ')
   return clip(visible(said.replaceAll(/\s+/g, ' ')), HEADLINE_LENGTH_MAX)
 }
 
@@ -39,7 +42,9 @@ const WORDS: Readonly<Record<string, Words>> = {
     const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '') ? '' : atStatement(finding)
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}`
-    const types = listed([...new Set([type, ...typesIn(shows)])])
+    // Other types say how far it reaches where they are wrong in the same way.
+    const alike = shows.filter((one) => isUnread(one) === isUnread(how) && !finding.diagnosis)
+    const types = listed([...new Set([type, ...typesIn(alike)])])
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
@@ -69,11 +74,19 @@ const WORDS: Readonly<Record<string, Words>> = {
       return `no error comes${atStatement(finding)}, and right is ${mismatch.reference}`
     return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
   },
+  'error-class': (finding) => {
+    const { summary, subject } = finding.mismatch
+    const [, right] = /^(\S+) became \S+(?: or \S+)*$/.exec(summary) ?? []
+    if (right === undefined) return undefined
+    return `an error of class ${right} is due${atStatement(finding)}, and another comes: ${subject.replace(/^error /, '')}`
+  },
   status: (finding) =>
     `drivers are told the wrong state of the transaction${atStatement(finding)}: ${finding.mismatch.summary.replace('the transaction is', 'it is')}`,
   tag: (finding) => {
     const [said = '', kinds] = changesOf(finding)
     if (said === '') return undefined
+    if (kinds.join() === 'ROLLBACK' && statementKind(statementOf(finding)) === 'COMMIT')
+      return `the command tag is ${said} where a transaction has failed, and clients take it for committed`
     return `the command tag is ${said} after ${listed(kinds.map(withoutNumbers))}`
   },
   type: (finding) => {
@@ -94,6 +107,10 @@ const WORDS: Readonly<Record<string, Words>> = {
     return `drivers cannot read the answer to ${kind || 'a statement'}: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
   },
   'lost-commit': ({ mismatch: { summary } }) => `an acknowledged commit is lost: ${summary}`,
+}
+
+function isUnread(shows: string): boolean {
+  return /(?:became no value|misread by clients)$/.test(shows)
 }
 
 /** What the subject says always, and what would have been right each time. */
@@ -131,7 +148,12 @@ function atStatement(finding: Headlined): string {
   const { delivery } = stepOf(finding) ?? {}
   const way = delivery === undefined ? '' : ` with the delivery ${delivery}`
   const text = statementOf(finding)
-  return text ? ` at ${clip(text, STATEMENT_LENGTH_MAX)}${way}` : ''
+  const { steps = [], mismatch } = finding
+  // A query that only reads a table shows what the statement before it has done.
+  const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text)
+  const before = isPlain && steps[(mismatch.stepIndex ?? 0) - 1]?.text
+  const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
+  return text ? ` at ${clip(text, STATEMENT_LENGTH_MAX)}${way}${after}` : ''
 }
 
 /** The types that the finding is about, where other findings have the same cause. */

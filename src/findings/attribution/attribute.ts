@@ -8,7 +8,8 @@ import { isCutShort } from '../../trial/cut-short.js'
 import { execute, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import { inSubquery, onSingleNodes, otherDeliveries, type PlanVariant } from './plan-variants.js'
 import type { ReferenceVariant } from './reference-stability.js'
-import { type Attribution, type AttributionRun, decide } from './votes.js'
+import { type Attribution, type AttributionRun, decide, rightAsText, UNSENT } from './votes.js'
+import { statementWithoutEffect } from './without-effect.js'
 
 const SUBJECT_VOTES = 2
 
@@ -46,12 +47,16 @@ export async function attribute(
   if (votes.length === 0) return undefined
   const { mismatch } = accused.mismatch
   const isViolation = mismatch === 'protocol'
-  return decide(votes, {
+  const decided = decide(votes, {
     isFlaky: accused.isFlaky,
     isBetweenNodes: mismatch === 'nodes',
     isViolation,
     isAlone: isAbsent(sides.reference.facts),
   })
+  if (mismatch !== 'value' && mismatch !== 'type' && rightAsText(votes))
+    return { ...decided, diagnosis: UNSENT }
+  const kind = !accused.isFlaky && (await statementWithoutEffect(accused, sides, voting.settings))
+  return kind ? { ...decided, diagnosis: `an earlier ${kind} has no effect` } : decided
 }
 
 interface Ballot extends Pick<AttributionRun, 'voter' | 'about'> {

@@ -69,13 +69,18 @@ export interface InSubquery {
   readonly asText: PlanVariant
 }
 
+const VALUES_AS_TEXT = 'CAST(COLUMNS(*) AS VARCHAR)'
+
 /** Expressions that return a value or a type as text, so that what the wire format loses is still visible. */
 const AS_TEXT: Readonly<Partial<Record<MismatchKind, string>>> = {
-  value: 'CAST(COLUMNS(*) AS VARCHAR)',
+  value: VALUES_AS_TEXT,
+  'row-count': VALUES_AS_TEXT,
+  outcome: VALUES_AS_TEXT,
+  crash: VALUES_AS_TEXT,
   type: 'typeof(COLUMNS(*))',
 }
 
-/** Only for a single SELECT whose values or types differ; otherwise undefined. */
+/** Only for a single SELECT whose values or types differ or do not come; otherwise undefined. */
 export function inSubquery(
   plan: Plan,
   { mismatch, stepIndex = -1 }: Pick<Mismatch, 'mismatch' | 'stepIndex'>,

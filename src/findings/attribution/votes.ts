@@ -28,6 +28,16 @@ export interface Attribution {
   readonly blame: Blame
   readonly sentence: string
   readonly votes: readonly AttributionRun[]
+  /** What the subject does wrong, where a run has shown more than that the answers differ: `an earlier SET has no effect`. */
+  readonly diagnosis?: string
+}
+
+export const UNSENT = 'the result cannot be sent'
+
+/** The values are right as text, and the subquery alone does not make them so: the engine has them, and they are lost on the wire. */
+export function rightAsText(votes: readonly AttributionRun[]): AttributionRun | undefined {
+  const isWrong = votes.some(({ about, says }) => about === 'subquery' && says === 'differs')
+  return votes.find(({ about, says }) => isWrong && about === 'as-text' && says === 'agrees')
 }
 
 export interface AttributionFacts {
@@ -63,9 +73,7 @@ export function decide(votes: readonly AttributionRun[], suspect: AttributionFac
   if (wire) return conclude('wire', `${wire.voter} ${right}`)
   const version = find(['version'], 'agrees')
   if (version) return conclude('version', `${version.voter} answers as the subject does`)
-  // The value is correct as text, and the subquery alone does not make it so: the engine has the right value, and it is
-  // lost in the wire format.
-  const asText = find(['subquery'], 'differs') && find(['as-text'], 'agrees')
+  const asText = rightAsText(votes)
   if (asText) return conclude('wire', `${asText.voter} ${right}`)
   return conclude('genuine', tally(votes))
 }

@@ -6,6 +6,7 @@ import { typeFeatures } from '../../corpus/features/type-features.js'
 import type { StepRecord } from '../../model/history.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import { isKeyword } from '../../sql/keywords.js'
+import type { Token } from '../../sql/lexer.js'
 
 /** Every name that a text calls counts as a function, even a macro of the case, but no keyword: `FROM (`. */
 export const ANY_FUNCTION = {
@@ -14,25 +15,32 @@ export const ANY_FUNCTION = {
 
 /** Nearly every case has these, so they say nothing about its fault. */
 const USUAL =
-  /^(?:statement:|operator:(?:\*|=|::)$|clause:.* (?:SELECT|FROM|VALUES|AS|INTO|TABLE|BY|ON|NOT|ALL|CAST|NULL)$|call:)/
+  /^(?:statement:(?:SELECT|INSERT|CREATE TABLE|CREATE SCHEMA|ATTACH|other)$|operator:(?:\*|=|::)$|clause:.* (?:SELECT|FROM|VALUES|AS|INTO|TABLE|BY|ON|NOT|ALL|CAST|NULL)$|call:)/
 
 /**
- * What the statements of a case have that may be the reason for a fault: functions, operators, clauses, types, and the ways in
- * which they are sent. With the reference's answers, also the types of results.
+ * What the statements of a case have that may be the reason for a fault: their kinds, functions, operators, clauses, types, and the
+ * ways in which they are sent. With the reference's answers, also the types of results.
  */
 export function featuresOfCase(
   plan: Plan,
   records: readonly StepRecord[] = [],
 ): ReadonlySet<string> {
   const all = readStatements(plan, { records, explained: [] }).flatMap((read) => [
-    ...statementFeatures(read, ANY_FUNCTION),
+    ...statementFeatures({ ...read, tokens: read.tokens.filter(isNoWordOfType) }, ANY_FUNCTION),
     ...typeFeatures(read),
   ])
+  // Each word is a feature: what is wrong with binary parameters is so in a prepared statement and in a pipeline, too.
   const deliveries = statementsOf(plan).flatMap((one) => {
-    const way = printDelivery(one)
-    return way === undefined ? [] : [`delivery:${way.replaceAll(/\d+/g, 'n')}`]
+    const words = printDelivery(one)?.replace(/^(?:prepared|pipeline)/, 'extended $&')
+    return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
   })
   // A clause is the same in a query and in the SELECT of an INSERT.
   const named = all.filter((one) => !USUAL.test(one)).map((one) => one.replace(/^clause:.* /, ''))
   return new Set([...named, ...deliveries])
+}
+
+/** `WITH TIME ZONE` is part of a type, and no clause. */
+function isNoWordOfType(_: Token, at: number, all: readonly Token[]): boolean {
+  const around = all.slice(Math.max(at - 2, 0), at + 3).map(({ text }) => text.toUpperCase())
+  return !around.join(' ').includes('WITH TIME ZONE')
 }

@@ -105,8 +105,8 @@ export function mayShow(plan: Plan, reference: History, signature: MismatchSigna
   })
 }
 
-export function culprit(mismatch: Mismatch, plan: Plan): string {
-  const step = mismatch.stepIndex === undefined ? undefined : plan.steps[mismatch.stepIndex]
+export function culprit({ stepIndex = -1 }: { readonly stepIndex?: number }, plan: Plan): string {
+  const step = plan.steps[stepIndex]
   return step?.kind === 'statement' ? step.statement.sql : ''
 }
 

@@ -87,7 +87,7 @@ const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run a
 function listsWholeServer(plan: Plan): boolean {
   const lists =
     /\b(?:duckdb_(?:databases|schemas|tables|views|columns)|information_schema|pg_catalog)\b/i
-  return statementsOf(plan).some(({ sql }) => lists.test(sql) && !sql.includes('${'))
+  return statementsOf(plan).some(({ sql }) => lists.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql))
 }
 
 function refusal(

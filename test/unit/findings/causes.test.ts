@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest'
+import { parseCase } from '../../../src/cases/case-file.js'
 import { Causes } from '../../../src/findings/causes.js'
 import type { CaseDifference } from '../../../src/findings/differences.js'
-import { differenceKeyOf } from '../../../src/findings/identity/difference-key.js'
+import {
+  type DifferenceKey,
+  differenceKeyOf,
+} from '../../../src/findings/identity/difference-key.js'
 import type { Finding } from '../../../src/findings/investigate/investigate.js'
 import { unanswered } from '../../../src/findings/unanswered.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
+import { statementsOf } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Mismatch } from '../../../src/model/verdict.js'
+import { skeleton } from '../../../src/sql/skeleton.js'
 
 /** A query that the reference answers with a column of this type, and the subject never. */
 function hang(sql: string, type: string): CaseDifference {
@@ -83,4 +89,101 @@ test('another type that is never answered is new beside a baseline, and else has
   const other = hang("SELECT 'x'::UUID", 'UUID')
   expect(causes.explaining(other, true)).toBeUndefined()
   expect(causes.explaining(other)).toBe('GE-1')
+})
+
+/** The cause of each of these findings, which are added in turn: the text of its case, and how it differs. */
+function causesOf(
+  ...all: readonly (readonly [string, Partial<DifferenceKey>, minimal?: boolean])[]
+) {
+  const causes = new Causes()
+  return all.map(([text, how, minimal = true], at) => {
+    const small = parseCase(text, 'a.sql')
+    const { sql } = statementsOf(small.plan).at(-1) ?? statement('')
+    const plain = {
+      oracle: 'differential',
+      kind: 'value',
+      shows: `shown ${at}`,
+      types: [],
+    } as const
+    const key = { ...plain, skeleton: skeleton(sql), ...how }
+    const finding = {
+      id: `${at}`,
+      status: 'confirmed',
+      case: small,
+      reduction: { minimal },
+    } as const
+    return Number(causes.add(finding, key, key))
+  })
+}
+
+const TABLE = 'CREATE TABLE t (c INTEGER);'
+
+test('a case that was not reduced is not explained by a type that it has by chance', () => {
+  const large = `${TABLE} INSERT INTO t SELECT true::BOOLEAN UNION SELECT 1; SELECT max(c) FROM t;`
+  const lost = [large, { kind: 'row-count' }, false] as const
+  expect(causesOf(['SELECT 1::BOOLEAN;', {}], lost)).toEqual([0, 1])
+  expect(causesOf(['SELECT 0 UNION SELECT 0;', {}], lost)).toEqual([0, 0])
+})
+
+test('a fault of COPY does not explain another statement on the same table', () => {
+  const error = { kind: 'outcome' } as const
+  const texts = [`${TABLE} COPY t TO STDOUT;`, `${TABLE} BEGIN; COMMIT;`]
+  expect(causesOf(...texts.map((text) => [text, error] as const))).toEqual([0, 1])
+})
+
+test('a way of sending is the same cause in a prepared statement, and in whichever order', () => {
+  const wide = '-- @delivery prepared results=binary\nSELECT sum(0);'
+  const narrow = '-- @delivery extended results=binary\nSELECT 0;'
+  expect(causesOf([narrow, {}], [wide, {}])).toEqual([0, 0])
+  expect(causesOf([wide, {}], [narrow, {}])).toEqual([0, 0])
+  expect(causesOf([wide, {}], ['-- @delivery extended\nSELECT 0;', {}])).toEqual([0, 1])
+})
+
+test('values that cannot be read in binary are one cause, and in text one for each type', () => {
+  const both = (way: string) =>
+    causesOf(
+      ...['DATE', 'UUID'].map(
+        (type) =>
+          [`${way}SELECT NULL::${type};`, { shows: `${type}: a value became no value` }] as const,
+      ),
+    )
+  expect([both('-- @delivery extended results=binary\n'), both('')]).toEqual([
+    [0, 0],
+    [0, 1],
+  ])
+})
+
+test('an endpoint that closes the connection at errors does so at its own, and may still fail at a result', () => {
+  const closed = (right: string) =>
+    ({ kind: 'crash', shows: `unknown connection-lost where ${right} was right` }) as const
+  expect(
+    causesOf(
+      ['SELECT 0 FROM none;', closed('error catalog')],
+      [`${TABLE} COPY t TO STDOUT;`, closed('done')],
+      ['SELECT 1::HUGEINT;', closed('rows')],
+    ),
+  ).toEqual([0, 0, 2])
+})
+
+test('what needs several statements in one text follows from those that are left out', () => {
+  const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;`
+  expect(
+    causesOf(
+      [batch('SELECT 0; SELECT 0'), { kind: 'outcome', shows: 'nothing where rows was right' }],
+      [`BEGIN;\n${batch('SELECT 0; COMMIT')}`, { kind: 'status' }],
+      ['BEGIN; BEGIN;', { kind: 'status' }],
+    ),
+  ).toEqual([0, 0, 2])
+})
+
+test('a fault of UPDATE is one cause on any columns, with RETURNING or without', () => {
+  const update = (types: string, end: string) =>
+    [`CREATE TABLE t (${types}); UPDATE t SET c = 0, d = 0 ${end};`, {}] as const
+  expect(
+    causesOf(
+      update('c VARCHAR, d INTEGER', 'RETURNING c'),
+      update('c INTEGER, d INTEGER', '; SELECT c FROM t'),
+      update('c BIGINT, d BIGINT', '; SELECT c FROM t'),
+    ),
+  ).toEqual([0, 0, 0])
 })

@@ -4,18 +4,25 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import { statementsOf } from '../../../src/model/plan.js'
+import type { Target } from '../../../src/model/target.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
-import { type Lie, lyingTarget, together, wrongCells } from '../campaign/lying-target.js'
+import {
+  type Lie,
+  lyingTarget,
+  mistakenTarget,
+  together,
+  wrongCells,
+} from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
 import { FROM, Recorded } from './recorded.js'
 
 const two = twoDuckDBs('several')
 
 /** The smallest cases of all that was looked into, and the number of their causes. */
-async function lookedInto(text: string, lie: Lie) {
-  const sides = { reference: two.reference, subject: lyingTarget(two.honest, lie), profile: duckdb }
+async function lookedInto(text: string, lie: Lie, honest: Target = two.honest) {
+  const sides = { reference: two.reference, subject: lyingTarget(honest, lie), profile: duckdb }
   const options = {
     ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
     // The clock stands still, so that no reduction ends early.
@@ -26,7 +33,11 @@ async function lookedInto(text: string, lie: Lie) {
   const record = new Recorded()
   await lookIntoCase(trial, FROM, { sides, options, record })
   const cases = record.findings.map((one) => statementsOf(one.case.plan).map(({ sql }) => sql))
-  return { cases: cases.map((texts) => texts.join('; ')), causes: new Set(record.causes).size }
+  return {
+    cases: cases.map((texts) => texts.join('; ')),
+    causes: new Set(record.causes).size,
+    diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
+  }
 }
 
 /** As a server that cannot send these types, and says nothing. */
@@ -101,5 +112,62 @@ SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema
   const listsNothing: Lie = (sql, outcome) =>
     /information_schema/.test(sql) && outcome.kind === 'rows' ? { ...outcome, rows: [] } : undefined
   const { cases } = await lookedInto(text, listsNothing)
-  expect(cases).toEqual([expect.stringMatching(/information_schema.*\$\{schema\}/)])
+  expect(cases).toEqual([expect.stringMatching(/information_schema.*WHERE.*\$\{schema\}/)])
+})
+
+const NO_LIE: Lie = () => undefined
+
+test('settings that have no effect are one cause, which says so', async () => {
+  const text = `
+SET VARIABLE answer = 42;
+SELECT getvariable('answer');
+SET SESSION default_null_order = 'nulls_first';
+SELECT * FROM (VALUES (1), (NULL)) AS v(i) ORDER BY i;`
+  const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
+  const { causes, diagnoses } = await lookedInto(text, NO_LIE, deaf)
+  expect([causes, diagnoses]).toEqual([1, Array(2).fill('an earlier SET has no effect')])
+})
+
+test('a wrong answer behind a setting that is followed is not blamed on the setting', async () => {
+  const text = "SET VARIABLE answer = 42; SELECT getvariable('answer');"
+  const { diagnoses } = await lookedInto(
+    text,
+    wrongCells('INTEGER', () => '7'),
+  )
+  expect(diagnoses).toEqual([undefined])
+})
+
+test('results that come as text and not by themselves are one cause, whatever the errors say', async () => {
+  const text = "SELECT struct_pack(a := 1); SELECT union_value(b := 2); SELECT reverse('x');"
+  const lie: Lie = (sql, outcome) => {
+    const [{ type } = { type: undefined }] = outcome.kind === 'rows' ? outcome.columns : []
+    const name = type?.kind === 'duckdb' ? /^(?:STRUCT|UNION)/.exec(type.name)?.[0] : undefined
+    const message = name ?? (/reverse/.test(sql) ? 'unknown function' : undefined)
+    return message === undefined ? undefined : { kind: 'error', errorClass: 'binder', message }
+  }
+  const { causes, diagnoses } = await lookedInto(text, lie)
+  expect([causes, diagnoses.filter((one) => one !== undefined)]).toEqual([
+    2,
+    Array(2).fill('the result cannot be sent'),
+  ])
+})
+
+test('infinity is one cause in every type of time, and another than that of numbers', async () => {
+  const text = "SELECT 'infinity'::DATE; SELECT 'infinity'::TIMESTAMP; SELECT 'inf'::DOUBLE;"
+  const instead = (text: string | null) => (cell: string) => (/^inf/i.test(cell) ? text : cell)
+  const lie = together(
+    wrongCells('DATE', instead(null)),
+    wrongCells('TIMESTAMP', instead('2000-01-01 00:00:00.000000')),
+    wrongCells('DOUBLE', instead('0')),
+  )
+  const { cases, causes } = await lookedInto(text, lie)
+  expect([cases.length, causes]).toEqual([3, 2])
+})
+
+test('a fault of one function is not looked into again where it shows in another way', async () => {
+  const text = `
+SELECT reverse('ab');
+SELECT i FROM range(3) AS r(i) WHERE reverse(i || 'x') = 'x1';`
+  const mistaken = mistakenTarget(two.honest, (sql) => sql.replaceAll('reverse(', 'lower('))
+  expect((await lookedInto(text, NO_LIE, mistaken)).cases).toHaveLength(1)
 })

@@ -35,3 +35,26 @@ test('a finding of a driver names what the driver has sent', () => {
     'pgx 5 is affected: an error comes at DISCARD ALL: parser',
   )
 })
+
+test('a query that only reads a table is named with the statement before it', () => {
+  const sides = { session: 'a', reference: '', subject: '' }
+  const steps = ['SET x = 1', 'SELECT 0 FROM t'].map((text) => ({ ...sides, text }))
+  const mismatch = { mismatch: 'order', stepIndex: 1 }
+  expect(headline(mismatch, {}, { steps, diagnosis: 'SET has no effect' })).toBe(
+    'SET has no effect: the rows come in the wrong order at SELECT 0 FROM t after SET x = 1',
+  )
+})
+
+test('the tag of a COMMIT that rolls back is not told as one of ROLLBACK', () => {
+  const sighting = { skeleton: 'COMMIT', types: [], shows: 'ROLLBACK became COMMIT' }
+  expect(headline({ mismatch: 'tag' }, { text: 'COMMIT' }, { sighting })).toBe(
+    'the command tag is COMMIT where a transaction has failed, and clients take it for committed',
+  )
+})
+
+test('another class of error is told with its statement and its message', () => {
+  const mismatch = { mismatch: 'error-class', summary: 'constraint became conversion' }
+  expect(headline({ ...mismatch, subject: 'error conversion: no' }, { text: 'SELECT 1' })).toBe(
+    'an error of class constraint is due at SELECT 1, and another comes: conversion: no',
+  )
+})

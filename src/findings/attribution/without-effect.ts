@@ -1,0 +1,46 @@
+import { gravityOf } from '../../model/gravity.js'
+import { statement } from '../../model/statement.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { isAbsent } from '../../targets/absent.js'
+import { unlessCutShort } from '../../trial/cut-short.js'
+import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
+import type { FoundMismatch } from '../identity/signature.js'
+
+/** A smallest case has fewer. One that has more was not reduced to its end. */
+const TRIED_MAX = 5
+
+/** A smallest case has one row, so any fault in these would look as if the whole statement had no effect. */
+const OF_ROWS = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
+
+/**
+ * The kind of an earlier statement that has had no effect on the subject, such as SET or ROLLBACK: without it, the reference
+ * answers as the subject did. Such a fault looks different in every statement that shows it.
+ */
+export async function statementWithoutEffect(
+  { trial: { evidence }, oracle, mismatch: { mismatch, stepIndex } }: FoundMismatch,
+  { reference, profile }: Sides,
+  settings: TrialSettings,
+): Promise<string | undefined> {
+  const { plan } = evidence
+  // A tag or the state of a transaction says nothing of what the statements before it have done.
+  const showsEffect = gravityOf(mismatch) <= gravityOf('value') || mismatch === 'outcome'
+  if (!showsEffect || isAbsent(reference.facts) || stepIndex === undefined) return undefined
+  const acting = plan.steps
+    .slice(0, stepIndex)
+    .flatMap((step, at) =>
+      step.kind === 'statement' && !OF_ROWS.test(statementKind(step.statement.sql))
+        ? { step, at }
+        : [],
+    )
+  for (const { step, at } of acting.slice(-TRIED_MAX).reverse()) {
+    const steps = plan.steps.with(at, { ...step, statement: statement('SELECT 0') })
+    const side = { scope: settings.nextScope(), settings, oracles: [], profile }
+    const without = await unlessCutShort(() => execute({ ...plan, steps }, reference, side))
+    const answer = without?.records[stepIndex]
+    if (!answer) return undefined
+    const records = evidence.reference.records.with(stepIndex, answer)
+    const asIf = { ...evidence, reference: { ...evidence.reference, records } }
+    if (oracle.judge(asIf, profile).kind === 'agree') return statementKind(step.statement.sql)
+  }
+  return undefined
+}

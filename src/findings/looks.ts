@@ -1,0 +1,120 @@
+import { gravityOf } from '../model/gravity.js'
+import { type Plan, statementsOf } from '../model/plan.js'
+import { splitStatements } from '../sql/split.js'
+import { UNSENT } from './attribution/votes.js'
+import {
+  constantFault,
+  type DifferenceKey,
+  isOfOneValue,
+  symptomOf,
+} from './identity/difference-key.js'
+import { isUnanswered } from './unanswered.js'
+
+/** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
+export type Look = string | undefined | false
+
+/** How it looks in any statement. A value that is wrong by itself is wrong inside of a list, too. */
+export function symptomsOf(key: DifferenceKey): readonly Look[] {
+  const alone = { ...key, shows: key.shows.replace(/(?: in [A-Z]+)+:/, ':') }
+  return [symptomOf(key), symptomOf(alone), mannerOf(key), alwaysOf(key), silenceOf(key)]
+}
+
+/**
+ * Faults from which a smallest case may follow, although it looks different. An endpoint that leaves out statements of a text
+ * answers anything after such a text. One that closes the connection at every error does so at its own errors, too.
+ */
+export function upstreamOf(plan: Plan, { kind, shows }: DifferenceKey): readonly Look[] {
+  const hasSeveral = statementsOf(plan).some(({ sql }) => splitStatements(sql).length > 1)
+  return [
+    hasSeveral && constantFault({ kind: 'outcome', shows: 'nothing where done was right' }),
+    kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
+  ]
+}
+
+/** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not. */
+export function alwaysOf(key: DifferenceKey): Look {
+  return constantFault(key)?.replace(/ n$/, '')
+}
+
+export function silenceOf({ kind }: DifferenceKey): Look {
+  return isUnanswered({ mismatch: kind }) && `no answer: ${kind}`
+}
+
+/** A fault in the data or in a query shows as lost rows, as wrong values, or in whether a constraint is violated. */
+export function familyOf({ kind, shows }: DifferenceKey): Look {
+  const isOfContents = gravityOf(kind) <= gravityOf('value') || shows.includes('error constraint')
+  return `family: ${isOfContents ? 'contents' : kind}`
+}
+
+/** The family, for rules that hold without a reduction. What is graver than a wrong value is always looked into. */
+export function atSight(key: DifferenceKey): Look {
+  return gravityOf(key.kind) === gravityOf('value') && `at sight: ${familyOf(key)}`
+}
+
+/** The error of the subject, whether rows or another error would have been right. */
+export function errorOf({ change = '' }: DifferenceKey): Look {
+  return /^an(?:other)? (error: .*)/.exec(change)?.[1]
+}
+
+/** What the server does wrong, as far as a smallest case says more than its features. */
+export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
+  const diagnosed = diagnosis === UNSENT ? unsent(plan, key) : diagnosis
+  return [diagnosed, ...valueFaults(plan, key), specialValueOf(plan, key)]
+}
+
+/** A value that takes code of its own, in any type that has it and inside of any list. */
+function specialValueOf(plan: Plan, key: DifferenceKey): Look {
+  if (key.kind !== 'value' || !selectsValue(plan, key)) return undefined
+  const literals =
+    statementsOf(plan)[0]
+      ?.sql.match(/'[^']*'/g)
+      ?.join() ?? ''
+  return /\b(?:inf|infinity|nan|null)\b/i.exec(literals)?.[0].toLowerCase().concat(', the value')
+}
+
+/** How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. */
+export function mannerOf({ kind, shows }: DifferenceKey): Look {
+  const how = shows.replace(/^.*: /, '')
+  return kind === 'value' && !VAGUE.test(how) && `manner: ${how}`
+}
+
+const VAGUE = /^(?:another|misread|NULL became|.* became no value|a value became NULL)/
+
+/** What a server does wrong with values of more types than this one, or with all of this type. Most needs a value that is only selected. */
+export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
+  const { kind, shows, types } = key
+  const isBinary = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
+  if (isBinary && shows.endsWith('no value')) return ['unreadable in binary']
+  if (!selectsValue(plan, key)) return []
+  if (isUnsent(plan, key)) return [unsent(plan, key)]
+  // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
+  const type = `type: ${deliveryOf(plan)} ${types
+    .join()
+    .replace(/\(.*\)/s, '')
+    .replace(/\[.*/, '[]')}`
+  const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
+  const manner = mannerOf(key)
+  return [isMistaken && type, manner && `${manner}, alone`]
+}
+
+/** A server has one way to fail at what it cannot send. It may have another for prepared statements, and for COPY. */
+function unsent(plan: Plan, { kind }: DifferenceKey): Look {
+  return `unsent: ${kind} ${deliveryOf(plan)}`
+}
+
+function deliveryOf(plan: Plan): string | undefined {
+  return statementsOf(plan)
+    .at(-1)
+    ?.delivery.replace(/prepared|pipeline/, 'extended')
+}
+
+export function isUnsent(plan: Plan, key: DifferenceKey): boolean {
+  const isSilent = isUnanswered({ mismatch: key.kind }) || key.kind === 'row-count'
+  return selectsValue(plan, key) && (isSilent || OWN_ERROR.test(key.shows))
+}
+
+const OWN_ERROR = /^error (?:other|internal|not-implemented) where rows was right$/
+
+export function selectsValue(plan: Plan, key: DifferenceKey): boolean {
+  return statementsOf(plan).length === 1 && isOfOneValue(key)
+}
