@@ -94,7 +94,7 @@ const QUESTIONS_SHARE = 0.2
 /** How long a question may take. Each is so small that the reference needs some milliseconds. */
 const QUESTION_MS_MAX = 10_000
 
-/** From this share of the time on, grave differences come before further cases, so that none is left. */
+/** From this share of the time on, grave differences come before further cases and their parts, so that none is left. */
 const GRAVE_FIRST_FROM = 2 / 3
 
 /** How many cases are taken together, for each lane. A lane that is done early can then go on with the next. */
@@ -224,9 +224,12 @@ class Campaign {
   private get isTimeToLook(): boolean {
     const { findings, options, startedMs } = this
     if (findings.isEmpty) return false
-    const elapsedMs = options.nowMs() - startedMs
-    if (findings.isUrgent && elapsedMs >= GRAVE_FIRST_FROM * this.durationMs) return true
-    return findings.lookedMs <= LOOKING_SHARE * elapsedMs
+    return this.isGraveFirst || findings.lookedMs <= LOOKING_SHARE * (options.nowMs() - startedMs)
+  }
+
+  private get isGraveFirst(): boolean {
+    const elapsedMs = this.options.nowMs() - this.startedMs
+    return this.findings.isUrgent && elapsedMs >= GRAVE_FIRST_FROM * this.durationMs
   }
 
   /**
@@ -335,6 +338,7 @@ class Campaign {
     const mayGoOn = () =>
       parts.length < PARTS_MAX &&
       this.options.nowMs() - startedMs <= PARTS_SHARE * this.durationMs &&
+      !this.isGraveFirst &&
       !this.reasonToStop()
     while (seen.blockedAt !== undefined && mayGoOn()) {
       const rest = restOfCase(seen.trial.evidence, seen.blockedAt)

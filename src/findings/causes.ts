@@ -89,7 +89,7 @@ export class Causes {
       ...faultsOf(plan, smallest, finding.attribution?.diagnosis),
       !isUnsent(plan, smallest) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
-    if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest)
+    if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest, id === finding.id)
     return id
   }
 
@@ -118,7 +118,7 @@ export class Causes {
       ) ??
       this.narrower(family, neededOf(features))
     // What only follows from a fault says nothing of how far that reaches.
-    const upstream = finding.reduction?.minimal && this.find(upstreamOf(plan, key), () => NOTHING)
+    const upstream = finding.reduction && this.find(upstreamOf(plan, key), () => NOTHING)
     if (id === undefined && upstream) return upstream
     const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
     if (needs.size > 0) this.explain(id ?? finding.id, [family, error], needs)
@@ -135,14 +135,15 @@ export class Causes {
    * Lets a smallest case explain larger statements at sight. That of one statement shows what a wrong answer needs; with several,
    * the last may only read what an earlier one has spoilt. To ask again for an answer that never comes takes long, or ends the server.
    */
-  private explainByFeatures(id: string, plan: Plan, key: DifferenceKey): void {
+  private explainByFeatures(id: string, plan: Plan, key: DifferenceKey, isFirst = false): void {
     const needs = withTypesAnywhere(featuresOfCase(plan))
     const silence = !isOfAnyStatement(key) && needs.size > 0 && silenceOf(key)
     const telling = plan.steps.length === 1 ? tellingIn(needs) : []
+    this.explain(id, [silence, telling.length > 0 && symptomOf(key)], needs)
     // A second fault that needs none of this shows in other statements, too. One of a type may be in any column of a wide row.
     const how = selectsValue(plan, key) ? /^delivery:/ : /^(?!type:)/
-    const family = !isOfAnyStatement(key) && telling.some((one) => how.test(one)) && atSight(key)
-    this.explain(id, [silence, telling.length > 0 && symptomOf(key), family], needs)
+    if (isFirst && !isOfAnyStatement(key) && telling.some((one) => how.test(one)))
+      this.explain(id, [atSight(key)], needs)
   }
 
   private explain(id: string, looks: readonly Look[], needs = NOTHING): void {

@@ -65,11 +65,11 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
 /** A value that takes code of its own, in any type that has it and inside of any list. */
 function specialValueOf(plan: Plan, key: DifferenceKey): Look {
   if (key.kind !== 'value' || !selectsValue(plan, key)) return undefined
-  const literals =
-    statementsOf(plan)[0]
-      ?.sql.match(/'[^']*'/g)
-      ?.join() ?? ''
-  return /\b(?:inf|infinity|nan|null)\b/i.exec(literals)?.[0].toLowerCase().concat(', the value')
+  const { sql = '' } = statementsOf(plan)[0] ?? {}
+  // A list that was not reduced may have a NULL beside the value that matters.
+  const [word] =
+    /\b(?:inf|infinity|nan)\b/i.exec(sql) ?? /(?<='[^:]*)\bnull\b(?=.*')/i.exec(sql) ?? []
+  return word && `the value ${word.toLowerCase()}`
 }
 
 /** How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. */

@@ -43,7 +43,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}`
     // Other types say how far it reaches where they are wrong in the same way.
-    const alike = shows.filter((one) => isUnread(one) === isUnread(how) && !finding.diagnosis)
+    const alike = shows.filter((one) => (isUnread(how) ? isUnread(one) : one.endsWith(`: ${how}`)))
     const types = listed([...new Set([type, ...typesIn(alike)])])
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
@@ -152,8 +152,12 @@ function atStatement(finding: Headlined): string {
   // A query that only reads a table shows what the statement before it has done.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text)
   const before = isPlain && steps[(mismatch.stepIndex ?? 0) - 1]?.text
-  const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
-  return text ? ` at ${clip(text, STATEMENT_LENGTH_MAX)}${way}${after}` : ''
+  const after =
+    before && statementKind(before) !== 'SELECT'
+      ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}`
+      : ''
+  const shown = text || (stepOf(finding)?.driver && 'an empty statement')
+  return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${way}${after}` : ''
 }
 
 /** The types that the finding is about, where other findings have the same cause. */

@@ -58,3 +58,10 @@ test('another class of error is told with its statement and its message', () => 
     'an error of class constraint is due at SELECT 1, and another comes: conversion: no',
   )
 })
+
+test('the empty statement of a driver is named', () => {
+  const step = { driver: 'HikariCP 6', text: "SELECT 1\n-- in PostgreSQL's words:\n" }
+  expect(headline({ mismatch: 'outcome', subject: 'error other' }, step)).toBe(
+    'HikariCP 6 is affected: an error comes at an empty statement: other',
+  )
+})
