@@ -66,9 +66,9 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
 function specialValueOf(plan: Plan, key: DifferenceKey): Look {
   if (key.kind !== 'value' || !selectsValue(plan, key)) return undefined
   const { sql = '' } = statementsOf(plan)[0] ?? {}
+  const quoted = sql.slice(sql.indexOf("'") + 1, sql.lastIndexOf("'") + 1)
   // A list that was not reduced may have a NULL beside the value that matters.
-  const [word] =
-    /\b(?:inf|infinity|nan)\b/i.exec(sql) ?? /(?<='[^:]*)\bnull\b(?=.*')/i.exec(sql) ?? []
+  const [word] = /\b(?:inf|infinity|nan)\b/i.exec(quoted) ?? /\bnull\b/i.exec(quoted) ?? []
   return word && `the value ${word.toLowerCase()}`
 }
 

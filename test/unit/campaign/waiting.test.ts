@@ -19,8 +19,13 @@ function asking(name: string, sql: string): Workload {
 }
 
 /** What a run says of an endpoint that gives a number less for seven, and a text more for `x`. */
-async function told(budget: { cases?: number; durationMs?: number }): Promise<readonly string[]> {
+async function told(
+  budget: { cases?: number; durationMs?: number },
+  workloads = [asking('numbers', 'SELECT 7;'), asking('texts', "SELECT 'x';")],
+): Promise<readonly string[]> {
   const subject = lyingTarget(two.honest, (sql, outcome) => {
+    if (sql.includes('slow')) now += 700_000
+    if (sql.startsWith('INSERT')) return { kind: 'done', affected: 2 }
     if (outcome.kind !== 'rows') return undefined
     if (sql.includes('7')) return { ...outcome, rows: [['6']] }
     return sql.includes("'x'") ? { ...outcome, rows: [['xx']] } : undefined
@@ -32,7 +37,7 @@ async function told(budget: { cases?: number; durationMs?: number }): Promise<re
     { reference: two.reference, subject, profile: { ...generic, types: duckdb.types } },
     {
       seed: 1n,
-      workloads: [asking('numbers', 'SELECT 7;'), asking('texts', "SELECT 'x';")],
+      workloads,
       context: { supports: () => true, maxSteps: 10 },
       budget,
       refusals: new Refusals(),
@@ -70,5 +75,14 @@ describe('what differs', () => {
   test('is looked into after the time where it is grave', async () => {
     const events = await told({ durationMs: 250_000 })
     expect(events.indexOf('finding texts')).toBeGreaterThan(events.lastIndexOf('case texts'))
+  })
+
+  test('comes before the rest of its case where it is grave and little time is left', async () => {
+    const seenIn = async (name: string) => {
+      const text = `CREATE TABLE ${name} (i INTEGER); INSERT INTO ${name} VALUES (0); SELECT 'x';`
+      const events = await told({ cases: 1, durationMs: 1_000_000 }, [asking('all', text)])
+      return events.slice(0, events.indexOf('case all')).length
+    }
+    expect([await seenIn('quick'), await seenIn('slow')]).toEqual([2, 1])
   })
 })
