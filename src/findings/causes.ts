@@ -8,7 +8,7 @@ import {
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
-import type { Finding } from './investigate/investigate.js'
+import type { Finding } from './investigate/finding.js'
 import {
   alwaysOf,
   atSight,

@@ -5,7 +5,7 @@ import type { EventBody } from '../report/events.js'
 import type { Occurrence } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
 import { differenceKeyOf } from './identity/difference-key.js'
-import type { Finding } from './investigate/investigate.js'
+import type { Finding } from './investigate/finding.js'
 import { referenceAnswers } from './reference-answers.js'
 import { stepsShown } from './steps-shown.js'
 

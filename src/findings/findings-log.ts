@@ -11,7 +11,7 @@ import { findingEvents } from './finding-events.js'
 import type { FindingsRecord, SeenDifference } from './findings.js'
 import { answersId } from './identity/answers-id.js'
 import { isOfAnyStatement, isOfOneValue } from './identity/difference-key.js'
-import type { Finding } from './investigate/investigate.js'
+import type { Finding } from './investigate/finding.js'
 import { lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
 

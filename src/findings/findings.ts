@@ -22,8 +22,8 @@ import {
 } from './identity/difference-key.js'
 import { culprit } from './identity/signature.js'
 import { causeInData, withoutCause } from './investigate/cause-in-data.js'
+import { type Finding, findingOf } from './investigate/finding.js'
 import {
-  type Finding,
   type Investigation,
   investigate,
   repeating,
@@ -33,7 +33,6 @@ import { oneAfterAnother } from './investigate/one-after-another.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
 import { isolated } from './isolate.js'
 import { firstLate, lateAnswers } from './late-answers.js'
-import { concludeAsSeen } from './loss.js'
 import { Losses } from './losses.js'
 import { Queue, type WaitingDifference } from './queue.js'
 import { recordedCauses } from './recorded-causes.js'
@@ -171,12 +170,8 @@ export class Findings {
     const difference = { ...late, mismatch }
     this.record.seen(difference, textOf(difference), from)
     const found = { trial, oracle: late.oracle, mismatch }
-    const seen = concludeAsSeen(found, {
-      from: this.originOf(from),
-      sides: this.sides,
-      observed: '',
-    })
-    const finding = { ...seen, status: 'confirmed', seen: 1, of: 1, observed: undefined } as const
+    const runs = { seen: 1, of: 1, instead: [] }
+    const finding = findingOf(found, { from: this.originOf(from), sides: this.sides, runs })
     this.lateId = finding.id
     this.ids.add(finding.id)
     this.record.finding(finding, finding.id, { difference, others: all, trial, from })
@@ -279,7 +274,7 @@ export class Findings {
     const { trial, from, difference } = waiting
     const { oracle, mismatch } = difference
     const found = upToMismatch({ trial, oracle, mismatch }, this.sides)
-    const finding = concludeAsSeen(found, {
+    const finding = findingOf(found, {
       from: this.originOf(from),
       sides: this.sides,
       observed,

@@ -3,14 +3,11 @@ import { compareOutcomes } from '../judge/compare-outcomes.js'
 import { type Difference, describeOutcome } from '../judge/describe.js'
 import type { Evidence, History, StepRecord } from '../model/history.js'
 import type { Outcome } from '../model/outcome.js'
-import type { CaseId, Plan } from '../model/plan.js'
+import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
 import { execute, judged, mismatchOf, type Sides, type TrialSettings } from '../trial/trial.js'
-import { findingFacts } from './identity/finding-facts.js'
-import { fingerprint, signatureLines } from './identity/fingerprint.js'
 import { culprit, type FoundMismatch } from './identity/signature.js'
-import type { Finding } from './investigate/investigate.js'
 import { unanswered } from './unanswered.js'
 
 /** Describes a lost connection as a mismatch. The reference's answer is used where it is already known. */
@@ -66,35 +63,4 @@ export async function foundLoss(
   const mismatch = lossMismatch(loss, profile, reference.records[records.length - 1])
   const trial = { evidence, verdicts: [{ oracle: unanswered, verdict: mismatch }] }
   return { trial, oracle: unanswered, mismatch }
-}
-
-/** A finding for a mismatch that cannot be run again. `observed` says what was seen, and what has happened since. */
-export function concludeAsSeen(
-  { trial, oracle, mismatch }: FoundMismatch,
-  { from, sides, observed }: { from: CaseId | undefined; sides: Sides; observed: string },
-): Finding {
-  const { evidence } = trial
-  const named = findingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
-  const id = fingerprint(named)
-  const header = { finding: id, oracle: oracle.name, kind: mismatch.mismatch, from }
-  const whole = { header, plan: evidence.plan }
-  return {
-    kind: 'finding',
-    id,
-    oracle: oracle.name,
-    signature: signatureLines(named),
-    status: 'unconfirmed',
-    seen: 0,
-    of: 0,
-    observed,
-    instead: [],
-    reduction: undefined,
-    tiers: undefined,
-    reduceMs: 0,
-    case: whole,
-    original: whole,
-    mismatch,
-    trial,
-    attribution: undefined,
-  }
 }

@@ -7,7 +7,8 @@ import type { EventBody } from '../report/events.js'
 import { readOwnName } from '../targets/own-names.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
 import { findingEvents } from './finding-events.js'
-import { concludeAsSeen, foundLoss } from './loss.js'
+import { findingOf } from './investigate/finding.js'
+import { foundLoss } from './loss.js'
 import { observedText } from './losses.js'
 
 /** The workload name of cases that were made from goldeneye's own statements. */
@@ -99,7 +100,7 @@ export async function earlyFindings(
   for (const [index, lost] of losses.entries()) {
     const found = await foundLoss(lost, sides, { settings, oracles: [] })
     const observed = observedText(found.mismatch, because)
-    const finding = concludeAsSeen(found, { from: undefined, sides, observed })
+    const finding = findingOf(found, { from: undefined, sides, observed })
     const where = { workload: EARLY_WORKLOAD, index, types: sides.profile.types }
     events.push(...findingEvents(finding, `F${index + 1}`, where))
   }

@@ -1,5 +1,5 @@
 import { FindingsLog } from '../../findings/findings-log.js'
-import type { Finding } from '../../findings/investigate/investigate.js'
+import type { Finding } from '../../findings/investigate/finding.js'
 import type { WaitingDifference } from '../../findings/queue.js'
 import type { Step } from '../../model/plan.js'
 

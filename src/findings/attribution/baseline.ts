@@ -3,8 +3,8 @@ import { unlessCutShort } from '../../trial/cut-short.js'
 import { tryPlan } from '../../trial/trial.js'
 import { showsAgain, signatureOf } from '../identity/signature.js'
 import { attemptsFor } from '../investigate/confirm.js'
-import type { Finding, Investigation } from '../investigate/investigate.js'
-import { showsLike } from '../investigate/investigate-run.js'
+import type { Finding } from '../investigate/finding.js'
+import type { Investigation } from '../investigate/investigate.js'
 import type { AttributionRun } from './votes.js'
 
 /** Runs the smallest case of a finding on the baseline, too: what it shows there as well is older than the change under test. */
@@ -17,15 +17,14 @@ export async function triedOnBaseline(
   if (!baseline || !oracle || finding.status === 'unconfirmed') return finding
   const { trial, mismatch, attribution } = finding
   const { plan } = finding.case
-  const found = { trial, mismatch, oracle }
-  const signature = signatureOf(found, baseline.profile)
+  const signature = signatureOf({ trial, mismatch, oracle }, baseline.profile)
   // What the baseline loses is no loss of the subject.
   const quiet = { ...settings, onLost: undefined, onCut: undefined, onClients: undefined }
   const vote = { voter: `the baseline ${baseline.subject.facts.name}`, about: 'baseline' } as const
   const votes: readonly AttributionRun[] = attribution?.votes ?? []
   for (let left = attemptsFor(finding); left > 0; left -= 1) {
     const there = await unlessCutShort(() => tryPlan(plan, baseline, [oracle], quiet))
-    const shown = there && (plan.clients ? showsLike(there, found) : showsAgain(there, signature))
+    const shown = there && showsAgain(there, signature)
     if (!shown) continue
     const last = { ...vote, says: 'differs', detail: shown.summary } as const
     const sentence = `baseline: ${baseline.subject.facts.name} shows it, too`

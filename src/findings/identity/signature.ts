@@ -59,7 +59,11 @@ export function signatureText(signature: MismatchSignature): string {
 
 /** The first mismatch of the trial with this signature; undefined where there is none. */
 export function showsAgain(trial: Trial, signature: MismatchSignature): Mismatch | undefined {
-  return mismatchesOf(trial).find((shown) => !differsFrom(signature, shown, trial))?.mismatch
+  if (!trial.evidence.concurrent)
+    return mismatchesOf(trial).find((shown) => !differsFrom(signature, shown, trial))?.mismatch
+  // No two runs of clients have the same statements, so only the oracle and the kind can be compared.
+  const own = trial.verdicts.find(({ oracle }) => oracle.name === signature.oracle)?.verdict
+  return own?.kind === 'mismatch' && own.mismatch === signature.mismatch ? own : undefined
 }
 
 function differsFrom(

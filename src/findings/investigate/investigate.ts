@@ -1,7 +1,6 @@
 import type { Case } from '../../model/case.js'
 import type { CaseId, Plan } from '../../model/plan.js'
 import type { Mismatch, Oracle } from '../../model/verdict.js'
-import type { Reduction } from '../../reduce/reduce.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
@@ -11,12 +10,8 @@ import {
   type ReferenceVariant,
   steadyMismatch,
 } from '../attribution/reference-stability.js'
-import type { Attribution } from '../attribution/votes.js'
-import { findingFacts } from '../identity/finding-facts.js'
-import { fingerprint, signatureLines } from '../identity/fingerprint.js'
 import { type FoundMismatch, type MismatchSignature, signatureOf } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
-import type { CandidateCounts } from './candidates.js'
 import {
   candidateTimeoutMs,
   countRuns,
@@ -25,6 +20,7 @@ import {
   together,
 } from './confirm.js'
 import { embedOracleQuery, stillAsks } from './embed-oracle-query.js'
+import { type Finding, findingOf } from './finding.js'
 import { concludeRun } from './investigate-run.js'
 import { type TemplateSearchResult, tryTemplates } from './repro-templates.js'
 import { type ConfirmedReduction, type ShrinkOptions, shrink } from './shrink.js'
@@ -60,38 +56,7 @@ export interface Investigation {
 /**
  * The result of an investigation. `doubtful`: the reference does not agree with itself, so the mismatch proves nothing.
  */
-export type InvestigationResult =
-  | { readonly kind: 'doubtful'; readonly because: string }
-  | {
-      readonly kind: 'finding'
-      readonly id: string
-      /** The oracle that reports the reduced case. It may be another one than for the original case. */
-      readonly oracle: string
-      /** The facts from which the id is computed, in three lines. */
-      readonly signature: readonly string[]
-      readonly status: 'confirmed' | 'flaky' | 'unconfirmed'
-      /** How many runs showed it: of the case before its reduction where all did, and else of the smallest one ... */
-      readonly seen: number
-      /** ... and how many there were. */
-      readonly of: number
-      /**
-       * Set where the case could not be run again: what was seen, and what has happened since. It is still a finding.
-       */
-      readonly observed?: string
-      /** What the runs of the original case showed that did not show the finding. */
-      readonly instead: readonly string[]
-      readonly reduction: Reduction | undefined
-      readonly tiers: CandidateCounts | undefined
-      readonly reduceMs: number
-      readonly case: Case
-      readonly original: Case
-      readonly mismatch: Mismatch
-      readonly trial: Trial
-      /** The cause, decided by votes; undefined where the finding was not seen again, or no vote was taken. */
-      readonly attribution: Attribution | undefined
-    }
-
-export type Finding = Extract<InvestigationResult, { kind: 'finding' }>
+export type InvestigationResult = Finding | { readonly kind: 'doubtful'; readonly because: string }
 
 /**
  * Investigates a mismatch in this order: check that the reference agrees with itself, confirm the mismatch, reduce the
@@ -270,43 +235,23 @@ async function conclude(
   },
   investigation: Investigation,
 ): Promise<InvestigationResult> {
-  const counted = shrunk?.runs ?? withFirstRun(first, found.mismatch, sides, investigation)
-  const status = statusOf(counted)
+  const counted = withFirstRun(shrunk?.runs ?? first, found.mismatch, sides, investigation)
+  const shown = { ...found, ...shrunk?.shown, oracle: found.oracle }
+  // Nobody knows which of the original's features the smaller case still has.
+  const plan = shrunk ? { ...shrunk.reduction.case.plan, features: [] } : original.plan
+  const runs = { ...counted, instead: first.instead }
+  const finding = findingOf(shown, { sides, from: original.header.from, plan, runs })
   investigation.tell?.('asking whose fault it is')
-  const { trial, mismatch } = shrunk?.shown ?? found
-  const accused = { trial, mismatch, oracle: found.oracle, isFlaky: status === 'flaky' }
   const attribution =
     isUnconfirmed(first) || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
       ? undefined
-      : await attribute(accused, sides, {
+      : await attribute({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
           ...investigation,
           perturbed: await investigation.perturbed(),
         })
-  const facts = { evidence: trial.evidence, types: sides.profile.types }
-  const named = findingFacts(found.oracle, mismatch, facts)
-  const id = fingerprint(named)
-  const { from } = original.header
-  const header = { finding: id, oracle: found.oracle.name, kind: found.mismatch.mismatch, from }
-  // Nobody knows which of the original's features the smaller case still has.
-  const plan = shrunk ? { ...shrunk.reduction.case.plan, features: [] } : original.plan
-  return {
-    kind: 'finding',
-    id,
-    oracle: found.oracle.name,
-    signature: signatureLines(named),
-    status,
-    seen: counted.seen,
-    of: counted.of,
-    instead: first.instead,
-    reduction: shrunk?.reduction,
-    tiers: shrunk?.tiers,
-    reduceMs,
-    case: { header, plan },
-    original: { header, plan: original.plan },
-    mismatch,
-    trial,
-    attribution,
-  }
+  const { reduction, tiers } = shrunk ?? {}
+  const whole = { ...finding.case, plan: original.plan }
+  return { ...finding, reduction, tiers, reduceMs, original: whole, attribution }
 }
 
 /**
@@ -325,11 +270,6 @@ function withFirstRun(
   const isSure = mismatch === 'server-report'
   if (!isUnconfirmed(counted) || (!isSure && (isLoss || isDisturbed))) return counted
   return { ...counted, seen: 1, of: counted.of + 1 }
-}
-
-function statusOf(counted: ReproductionCounts): 'confirmed' | 'flaky' | 'unconfirmed' {
-  if (counted.seen === counted.of) return 'confirmed'
-  return isUnconfirmed(counted) ? 'unconfirmed' : 'flaky'
 }
 
 function isUnconfirmed({ seen, of }: ReproductionCounts): boolean {

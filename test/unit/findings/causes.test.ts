@@ -6,7 +6,7 @@ import {
   type DifferenceKey,
   differenceKeyOf,
 } from '../../../src/findings/identity/difference-key.js'
-import type { Finding } from '../../../src/findings/investigate/investigate.js'
+import type { Finding } from '../../../src/findings/investigate/finding.js'
 import { unanswered } from '../../../src/findings/unanswered.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'

@@ -50,7 +50,7 @@ afterAll(async () => {
 })
 
 /** The first letter is the mismatch that is found; the process of a target dies in the given judgements. */
-async function statusOf(letters: string, deaths: readonly number[]) {
+async function statusOf(letters: string, deaths: readonly number[], reduceBudgetMs = 0) {
   let disturbances = 0
   const oracle = oracleThatSees(letters, (judgement) => {
     if (deaths.includes(judgement)) disturbances += 1
@@ -69,7 +69,7 @@ async function statusOf(letters: string, deaths: readonly number[]) {
     settings,
     oracles: [oracle],
     confirm: 2,
-    reduceBudgetMs: 0,
+    reduceBudgetMs,
     nowMs: () => 0,
     signal: new AbortController().signal,
     perturbed: async () => [],
@@ -88,4 +88,8 @@ test.each([
   ['while processes die all the time', 'xx-' + 'x-' + 'x-' + '--', [2, 4, 6, 8], 'flaky 1'],
 ])('seen %s', async (_, letters, deaths, expected) => {
   expect(await statusOf(letters, deaths)).toBe(expected)
+})
+
+test('a wrong answer that came twice counts, also where it never comes once its case is reduced', async () => {
+  expect(await statusOf('xx-', [], 1)).toBe('flaky 1')
 })

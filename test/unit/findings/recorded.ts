@@ -1,6 +1,6 @@
 import type { KnownOccurrence } from '../../../src/findings/accepted/known-events.js'
 import type { FindingsRecord } from '../../../src/findings/findings.js'
-import type { Finding } from '../../../src/findings/investigate/investigate.js'
+import type { Finding } from '../../../src/findings/investigate/finding.js'
 
 export const FROM = { workload: 'a.sql', seed: '0', index: 0 }
 

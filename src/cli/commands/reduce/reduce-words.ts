@@ -1,5 +1,5 @@
 import { flagWords, targetFlags } from '../../../config/settings.js'
-import type { Finding } from '../../../findings/investigate/investigate.js'
+import type { Finding } from '../../../findings/investigate/finding.js'
 import type { ShrinkProgress } from '../../../findings/investigate/shrink.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
 import { shellWord } from '../../../model/shell-word.js'
