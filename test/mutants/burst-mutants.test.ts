@@ -5,6 +5,7 @@ import { acknowledgedWrites } from '../../oracles/acknowledged-writes/acknowledg
 import { MUTANTS, type MutantName } from '../../src/faults/mutants.js'
 import { oneAfterAnother } from '../../src/findings/investigate/one-after-another.js'
 import { planOf } from '../../src/generate/sample.js'
+import type { Plan } from '../../src/model/plan.js'
 import type { MismatchKind } from '../../src/model/verdict.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
@@ -45,17 +46,20 @@ test.each(BURST_MUTANTS)('bursts of writes show $name', async ({ name }) => {
   expect(shown).toContain(SHOWN_AS[name])
 })
 
-test('what a client meets alone is told from what needs others', async () => {
+test('what a client meets alone is told from what needs others, by the beginning of a long burst', async () => {
   const settings = { ...INVESTIGATION.settings, programs }
-  const isAlone = async (mutant: MutantName) => {
+  const stepsAlone = async (mutant: MutantName, burst: Plan) => {
     const on = await sides.with(mutant)
-    const trial = await tryPlan(plan, on, [acknowledgedWrites], settings)
+    const trial = await tryPlan(burst, on, [acknowledgedWrites], settings)
     const found = mismatchOf(trial)
     const all = { ...INVESTIGATION, settings, confirm: 1, reduceBudgetMs: 0 }
-    return found && (await oneAfterAnother({ ...found, trial }, on, all)) !== undefined
+    const alone = found && (await oneAfterAnother({ ...found, trial }, on, all))
+    return found && (alone?.evidence.plan.steps.length ?? 'none')
   }
-  expect(await isAlone('returning-not-counted')).toBe(true)
-  expect(await isAlone('group-half-committed')).toBe(false)
+  const clients = { writers: undefined, sessions: undefined, commits: 800 }
+  const long = planOf(writeBursts, { supports: () => true, maxSteps: 80, clients }, 1n)
+  expect(await stepsAlone('returning-not-counted', long)).toBeLessThan(600)
+  expect(await stepsAlone('group-half-committed', plan)).toBe('none')
 })
 
 test('a burst without a mutant shows nothing', async () => {

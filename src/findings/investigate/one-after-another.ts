@@ -6,6 +6,9 @@ import { mismatchesOf, type Sides, type Trial, tryPlan } from '../../trial/trial
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from './investigate.js'
 
+/** A fault that needs no other client shows within so many statements. Thousands take minutes, and cannot be reduced in time. */
+const STATEMENTS_MAX = 500
+
 /**
  * Runs on both sides what clients have sent at once, one after the other. Gives the trial where that shows the mismatch as well:
  * then it is the fault of a statement, which a client meets without the others. Undefined for a mismatch of a single client.
@@ -22,8 +25,8 @@ export async function oneAfterAnother(
     return mismatchesOf(trial).length > 0 ? trial : undefined
   }
   const isInOrder = concurrent.positions.some((position) => position !== undefined)
-  if (stepIndex !== undefined) return run(plan.steps.slice(0, stepIndex + 1))
-  if (isInOrder) return run(plan.steps)
+  if (stepIndex !== undefined || isInOrder)
+    return run(plan.steps.slice(0, Math.min(STATEMENTS_MAX, (stepIndex ?? Infinity) + 1)))
   const events = byClient(concurrent)
   const trial = await run([...plan.steps, ...events.flatMap(stepOf)])
   const isWrong = ({ records }: History) => {
@@ -39,12 +42,23 @@ export async function oneAfterAnother(
   return isWrong(subject) && !isWrong(reference) ? trial : undefined
 }
 
-/** The events of each client together. Who ended last comes last, because it reads what the others have written. */
+/** The first events of each client together. Who ended last comes last, because it reads what the others have written. */
 function byClient({ clients }: Concurrent): readonly ClientEvent[] {
-  const events = clients.flat()
-  const ends = new Map(events.map(({ session }, at) => [session, at]))
-  const endOf = ({ session }: ClientEvent) => ends.get(session) ?? 0
-  return events.toSorted((one, other) => endOf(one) - endOf(other))
+  const bySession = new Map<string, ClientEvent[]>()
+  for (const event of clients.flat()) {
+    const events = bySession.get(event.session) ?? []
+    events.push(event)
+    bySession.delete(event.session)
+    bySession.set(event.session, events)
+  }
+  const share = STATEMENTS_MAX / bySession.size
+  return [...bySession.values()].flatMap((events) => {
+    // A transaction that stayed open would be in the way of the next client.
+    const last = events.findIndex(
+      (event, at) => at >= share && event.kind === 'statement' && (event.status ?? 'I') === 'I',
+    )
+    return last < 0 ? events : events.slice(0, last + 1)
+  })
 }
 
 function stepOf(event: ClientEvent): readonly Step[] {
