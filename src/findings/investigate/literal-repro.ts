@@ -4,8 +4,8 @@ import type { Cell, Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { type DuckType, parseDuckType } from '../../types/duck-type.js'
-import { type ValueTree, valueTree } from '../../values/compare/value-tree.js'
+import { parseDuckType } from '../../types/duck-type.js'
+import { CANONICAL_FOLD, foldCanonical } from '../../values/canonical-tree.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { simplerTypes } from '../../values/simpler-types.js'
 import { isUnanswered } from '../unanswered.js'
@@ -57,7 +57,7 @@ function valuesOf(
     case 'crash':
     case 'row-count': {
       const values = ours.flatMap(valuesIn)
-      return [...values.flatMap(leavesIn), ...values]
+      return [...values.flatMap(partsOf), ...values]
     }
     default:
       return []
@@ -71,8 +71,15 @@ function wrongValues(
 ): readonly Value[] {
   return differingCells(ours, theirs, types).flatMap(({ column, reference, subject }) => {
     if (column.type.kind !== 'duckdb') return []
-    const type = parseDuckType(column.type.name)
-    return [...differingLeaves(reference, subject, type), { cell: reference, type: type.name }]
+    const type = column.type.name
+    // Where the subject's value cannot be parsed, any part may be the reason.
+    const right = new Set(partsOf({ cell: subject, type }).map(({ cell }) => cell))
+    const parts = partsOf({ cell: reference, type })
+    const missing = parts.filter(({ cell }) => !right.has(cell))
+    return [
+      ...(missing.length > 0 ? missing : parts).slice(0, VALUES_MAX - 1),
+      { cell: reference, type },
+    ]
   })
 }
 
@@ -87,7 +94,7 @@ const USUAL = /^[\w .:,+"-]*$/
 function strangeValues(outcome: Outcome): readonly Value[] {
   const isStrange = ({ cell }: Value) => cell !== null && !USUAL.test(cell)
   const values = valuesIn(outcome).filter(isStrange)
-  return [...values.flatMap(leavesIn).filter(isStrange), ...values]
+  return [...values.flatMap(partsOf).filter(isStrange), ...values]
 }
 
 function valuesIn(outcome: Outcome): readonly Value[] {
@@ -101,8 +108,17 @@ function valuesIn(outcome: Outcome): readonly Value[] {
   )
 }
 
-function leavesIn({ cell, type }: Value): readonly Value[] {
-  return leavesOf(valueTree(cell, parseDuckType(type)))
+/** The values inside of a nested one, each once, the innermost first; or the value itself, where it has none. */
+function partsOf({ cell, type }: Value): readonly Value[] {
+  const parts = new Map<string, Value>()
+  foldCanonical(cell, parseDuckType(type), {
+    ...CANONICAL_FOLD,
+    element: (part, of, inside) => {
+      parts.set(`${of.name} ${part}`, { cell: part, type: of.name })
+      return CANONICAL_FOLD.element(part, of, inside)
+    },
+  })
+  return parts.size > 0 ? [...parts.values()] : [{ cell, type }]
 }
 
 function literals({ cell, type }: Value): readonly string[] {
@@ -112,21 +128,4 @@ function literals({ cell, type }: Value): readonly string[] {
 function literal({ cell, type }: Value): string {
   if (cell === null) return `NULL::${type}`
   return `${quoteString(duckdbTextOf(cell, parseDuckType(type)) ?? '')}::${type}`
-}
-
-/** The scalars inside of a nested value that differ, or all of them where the other side's value cannot be parsed. */
-function differingLeaves(cell: Cell, other: Cell, type: DuckType): readonly Value[] {
-  const tree = valueTree(cell, type)
-  if (!tree || tree.kind === 'leaf') return []
-  const right = new Set(leavesOf(valueTree(other, type)).map(({ cell: one }) => one))
-  const leaves = leavesOf(tree)
-  const missing = leaves.filter(({ cell: one }) => !right.has(one))
-  return missing.length > 0 ? missing : leaves
-}
-
-function leavesOf(tree: ValueTree | undefined): readonly Value[] {
-  if (!tree) return []
-  if (tree.kind === 'leaf') return [tree]
-  const children = tree.kind === 'list' ? tree.items : tree.entries.map(([, value]) => value)
-  return children.flatMap(leavesOf)
 }

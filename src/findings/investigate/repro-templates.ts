@@ -6,6 +6,7 @@ import type { Mismatch } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
+import { isUnreadable } from '../../values/compare/value-difference.js'
 import { differencePattern } from '../identity/difference-pattern.js'
 import { messageTemplate } from '../identity/message-template.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -63,7 +64,9 @@ export async function tryTemplates(
 
 function wayOf({ trial: { evidence }, mismatch }: FoundMismatch, { types }: Profile): string {
   const { how } = differencePattern(evidence, mismatch, types)
-  return [mismatch.mismatch, how, ...errorsAt(evidence, mismatch)].join('\n')
+  // A list cannot be read where one of its elements cannot, whichever that is.
+  const way = isUnreadable(how) ? 'unreadable' : how
+  return [mismatch.mismatch, way, ...errorsAt(evidence, mismatch)].join('\n')
 }
 
 const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }

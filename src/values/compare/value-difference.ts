@@ -64,6 +64,11 @@ export function valueDifferenceOf(reference: Cell, subject: Cell, type: DuckType
 /** The value is there, in a text that clients misread. */
 const MISREAD = 'misread by clients'
 
+/** Whether a difference says that clients cannot read the text as the value. */
+export function isUnreadable(how: string): boolean {
+  return how.endsWith('became no value') || how.endsWith(MISREAD)
+}
+
 interface NestedType {
   readonly type: DuckType
   readonly inside: readonly string[]

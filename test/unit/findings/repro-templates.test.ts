@@ -118,6 +118,19 @@ test('it is sent as it was where that matters', async () => {
   expect(statements).toEqual(["extended SELECT 'nan'::DOUBLE"])
 })
 
+test.each([
+  ['DOUBLE[]', '[nan, 0.5, inf]', 'inf', "SELECT 'inf'::DOUBLE"],
+  ['MAP(INTEGER, INTEGER)[]', '[{1 => 2}]', '=', "SELECT '{1=2}'::MAP(INTEGER, INTEGER)"],
+])('a %s that cannot be read is traced to the part that cannot', async (type, cell, bad, part) => {
+  const garbles: Answers = ({ sql }) => {
+    const [name, text] = literalIn(sql) ?? [type, cell]
+    const right = rows([name, text])
+    return [right, text.includes(bad) ? rows([name, `not ${name}: ?`]) : right]
+  }
+  const { statements } = await simplestOf(planOf(statement('SELECT a FROM t')), garbles)
+  expect(statements).toEqual([`simple ${part}`])
+})
+
 test('another difference is not taken for the same', async () => {
   const rounds: Answers = ({ sql }) => {
     const literal = literalIn(sql)
