@@ -1,6 +1,7 @@
 import { clip } from '../model/clip.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { pgTypeOf } from '../types/sql-types.js'
+import { isUnreadable } from '../values/compare/value-difference.js'
 import type { EventMismatch, EventOf, EventStep } from './events.js'
 import { plural } from './numbers.js'
 import { visible } from './visible.js'
@@ -43,7 +44,9 @@ const WORDS: Readonly<Record<string, Words>> = {
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}`
     // Other types say how far it reaches where they are wrong in the same way.
-    const alike = shows.filter((one) => (isUnread(how) ? isUnread(one) : one.endsWith(`: ${how}`)))
+    const alike = shows.filter((one) =>
+      isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`),
+    )
     const types = listed([...new Set([type, ...typesIn(alike)])])
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
@@ -91,7 +94,11 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   type: (finding) => {
     const [said = '', types] = changesOf(finding)
-    return said === '' ? undefined : `columns of type ${listed(types)} are described as ${said}`
+    if (said === '') return undefined
+    // The smallest case needs the function, so other columns of that type are right.
+    if (finding.sighting?.uses?.length)
+      return `a column of type ${listed(types)} is described as ${said}${atStatement(finding)}`
+    return `columns of type ${listed(types)} are described as ${said}`
   },
   protocol: (finding) => {
     const { summary, subject } = finding.mismatch
@@ -102,15 +109,12 @@ const WORDS: Readonly<Record<string, Words>> = {
       return 'COPY FROM STDIN loads nothing: the endpoint ends the command before a client can send its rows'
     if (summary.includes('COPY TO STDOUT that has not begun'))
       return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
-    if (summary.includes("type '2'"))
+    if (summary.includes("type '2' has no place"))
       return 'after an error in a prepared statement, the endpoint goes on answering, and drivers lose track'
-    return `drivers cannot read the answer to ${kind || 'a statement'}: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
+    const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
+    return `drivers cannot read the answer to ${asked}: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
   },
   'lost-commit': ({ mismatch: { summary } }) => `an acknowledged commit is lost: ${summary}`,
-}
-
-function isUnread(shows: string): boolean {
-  return /(?:became no value|misread by clients)$/.test(shows)
 }
 
 /** What the subject says always, and what would have been right each time. */

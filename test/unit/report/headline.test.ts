@@ -45,14 +45,14 @@ test('a query that only reads a table is named with the statement before it', ()
   )
 })
 
-test('the tag of a COMMIT that rolls back is not told as one of ROLLBACK', () => {
+test('the tag of a COMMIT that rolls back is not reported as one of ROLLBACK', () => {
   const sighting = { skeleton: 'COMMIT', types: [], shows: 'ROLLBACK became COMMIT' }
   expect(headline({ mismatch: 'tag' }, { text: 'COMMIT' }, { sighting })).toBe(
     'the command tag is COMMIT where a transaction has failed, and clients take it for committed',
   )
 })
 
-test('another class of error is told with its statement and its message', () => {
+test('another class of error is reported with its statement and its message', () => {
   const mismatch = { mismatch: 'error-class', summary: 'constraint became conversion' }
   expect(headline({ ...mismatch, subject: 'error conversion: no' }, { text: 'SELECT 1' })).toBe(
     'an error of class constraint is due at SELECT 1, and another comes: conversion: no',
@@ -63,5 +63,23 @@ test('the empty statement of a driver is named', () => {
   const step = { driver: 'HikariCP 6', text: "SELECT 1\n-- in PostgreSQL's words:\n" }
   expect(headline({ mismatch: 'outcome', subject: 'error other' }, step)).toBe(
     'HikariCP 6 is affected: an error comes at an empty statement: other',
+  )
+})
+
+test('a type that is only wrong for one function names the function', () => {
+  const sighting = { types: ['BIGINT'], shows: 'BIGINT became oid 16' }
+  const said = (text: string, uses: readonly string[]) =>
+    headline({ mismatch: 'type' }, { text }, { sighting: { ...sighting, uses } })
+  expect([said('SELECT xor(0, 0)', ['xor']), said('SELECT NULL::BIGINT', [])]).toEqual([
+    'a column of type BIGINT is described as bool at SELECT xor(0, 0)',
+    'columns of type BIGINT are described as bool',
+  ])
+})
+
+test('bytes that only look like a message are not reported as that message', () => {
+  const summary = "the endpoint broke the protocol: a message of type '2' cannot have the length 9"
+  const mismatch = { mismatch: 'protocol', summary, subject: '(bytes 32)' }
+  expect(headline(mismatch, { text: "SELECT '-inf'::DATE", delivery: 'extended' })).toBe(
+    "drivers cannot read the answer to SELECT '-inf'::DATE with the delivery extended: a message of type '2' cannot have the length 9",
   )
 })
