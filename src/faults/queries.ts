@@ -110,7 +110,7 @@ export const QUERIES = {
   ),
   'partition-ignored': ofStatements(
     'a window function sees the rows of all partitions',
-    replacing(`PARTITION${upTo('ORDER|ROWS|RANGE|GROUPS')}`, ''),
+    replacing(`PARTITION BY${upTo('ORDER|ROWS|RANGE|GROUPS')}`, ''),
   ),
   'greater-includes-equal': ofStatements(
     'a > b is true for equal values',
