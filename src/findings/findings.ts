@@ -31,6 +31,7 @@ import {
 } from './investigate/investigate.js'
 import { oneAfterAnother } from './investigate/one-after-another.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
+import { orWrongCheck } from './investigate/wrong-check.js'
 import { isolated } from './isolate.js'
 import { firstLate, lateAnswers } from './late-answers.js'
 import { Losses } from './losses.js'
@@ -302,12 +303,18 @@ export class Findings {
     const place = { sides, known: options.known, investigation: asked }
     const conclusion = await untilReached(sides, options.signal, async () => {
       const alone = await isolated(waiting, place)
-      const patience = options.known.mayBecomeKnown(difference.key) ? PATIENCE_FOR_KNOWN : 1
-      const reduceBudgetMs = options.reduceBudgetMs * patience
+      const mayBeKnown = options.known.mayBecomeKnown(difference.key)
+      const reduceBudgetMs = options.reduceBudgetMs * (mayBeKnown ? PATIENCE_FOR_KNOWN : 1)
       const { oracles } = alone
       const how = { ...asked, oracles, reduceBudgetMs }
       const found = await investigate(alone, this.originOf(from), sides, how)
-      return found.kind === 'finding' ? triedOnBaseline(found, oracles, asked) : found
+      if (found.kind !== 'finding') return found
+      const isKnown = mayBeKnown && this.acceptedAs(found, this.keyOf(found))
+      return triedOnBaseline(
+        isKnown ? found : await orWrongCheck(found, sides, how),
+        oracles,
+        asked,
+      )
     })
     if (conclusion.kind === 'doubtful') return this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)

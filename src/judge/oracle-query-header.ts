@@ -23,3 +23,8 @@ export function questionIn(sql: string): Question | undefined {
   const [, oracle, rule] = FIRST_LINE.exec(sql) ?? []
   return oracle !== undefined && rule !== undefined ? { oracle, rule } : undefined
 }
+
+/** The statement of a question, which any oracle judges again. */
+export function withoutHeader(sql: string): string {
+  return questionIn(sql) ? sql.replace(/^(?:--.*\n)+/, '') : sql
+}

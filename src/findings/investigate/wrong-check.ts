@@ -1,0 +1,43 @@
+import { questionIn, withoutHeader } from '../../judge/oracle-query-header.js'
+import { type Step, statementsOf } from '../../model/plan.js'
+import { isAbsent } from '../../targets/absent.js'
+import { unlessCutShort } from '../../trial/cut-short.js'
+import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import type { Finding } from './finding.js'
+import { type Investigation, investigate } from './investigate.js'
+
+/**
+ * An oracle checks its rules with queries, and a subject that computes `<` or HAVING wrongly seems to break them with sound data.
+ * Gives the finding of such a query, where it is wrong without any table; else the finding as it was.
+ */
+export async function orWrongCheck(
+  finding: Finding,
+  sides: Sides,
+  investigation: Investigation,
+): Promise<Finding> {
+  const { plan, header } = finding.case
+  const isAsked = statementsOf(plan).some(({ sql }) => questionIn(sql))
+  if (!isAsked || !finding.reduction || isAbsent(sides.reference.facts)) return finding
+  const { oracles, settings } = investigation
+  const found = await unlessCutShort(async () => {
+    const trial = await tryPlan(
+      { ...plan, steps: plan.steps.map(asQuery) },
+      sides,
+      oracles,
+      settings,
+    )
+    const ofData = trial.verdicts.filter(({ oracle }) => oracle.readsState)
+    const shown = mismatchOf(trial)
+    if (!shown || mismatchOf({ ...trial, verdicts: ofData })) return undefined
+    return investigate({ trial, ...shown }, header.from, sides, investigation)
+  })
+  const isAlone = found?.kind === 'finding' && found.case.plan.steps.length === 1
+  return isAlone
+    ? { ...found, original: { ...found.original, plan: finding.original.plan } }
+    : finding
+}
+
+function asQuery(step: Step): Step {
+  if (step.kind !== 'statement') return step
+  return { ...step, statement: { ...step.statement, sql: withoutHeader(step.statement.sql) } }
+}
