@@ -40,7 +40,9 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { sighting, shows = [] } = finding
     const { summary } = finding.mismatch
     // A value that is only selected says more than its statement.
-    const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '') ? '' : atStatement(finding)
+    const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
+      ? wayOf(finding)
+      : atStatement(finding)
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}`
     // Other types say how far it reaches where they are wrong in the same way.
@@ -52,7 +54,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
     if (text === undefined) return `a wrong value of type ${types} (${how})${where}: ${summary}`
-    return `clients misread values of type ${types}: ${right} is sent as ${text}${reads ?? ''}`
+    return `clients misread values of type ${types}${wayOf(finding)}: ${right} is sent as ${text}${reads ?? ''}`
   },
   'row-count': (finding) =>
     `the number of rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
@@ -88,9 +90,14 @@ const WORDS: Readonly<Record<string, Words>> = {
   tag: (finding) => {
     const [said = '', kinds] = changesOf(finding)
     if (said === '') return undefined
-    if (kinds.join() === 'ROLLBACK' && statementKind(statementOf(finding)) === 'COMMIT')
+    if (
+      kinds.every((one) => one.startsWith('ROLLBACK')) &&
+      statementKind(statementOf(finding)) === 'COMMIT'
+    )
       return `the command tag is ${said} where a transaction has failed, and clients take it for committed`
-    return `the command tag is ${said} after ${listed(kinds.map(withoutNumbers))}`
+    // One kind of statement may have the wrong tag only with certain words in it.
+    const only = kinds.length === 1 && clip(statementOf(finding), STATEMENT_LENGTH_MAX)
+    return `the command tag is ${said} after ${only || listed(kinds.map(withoutNumbers))}`
   },
   type: (finding) => {
     const [said = '', types] = changesOf(finding)
@@ -141,16 +148,20 @@ function listed(names: readonly string[]): string {
 /** Where it happens, with a space before it; empty where nothing is known of the case. */
 function during(finding: Headlined): string {
   const { reference } = finding.mismatch
-  const isError = reference.startsWith('error ')
+  // An answer that goldeneye could not read from the reference is no error.
+  const isError = /^error (?!not-sent)/.test(reference)
   if (isError) return ' in place of an error'
   const types = typesOf(finding)
   if (types.length > 1) return ` at values of type ${listed(types)}`
   return atStatement(finding)
 }
 
-function atStatement(finding: Headlined): string {
+function wayOf(finding: Headlined): string {
   const { delivery } = stepOf(finding) ?? {}
-  const way = delivery === undefined ? '' : ` with the delivery ${delivery}`
+  return delivery === undefined ? '' : ` with the delivery ${delivery}`
+}
+
+function atStatement(finding: Headlined): string {
   const text = statementOf(finding)
   const { steps = [], mismatch } = finding
   // A query that only reads a table shows what the statement before it has done.
@@ -161,7 +172,7 @@ function atStatement(finding: Headlined): string {
       ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}`
       : ''
   const shown = text || (stepOf(finding)?.driver && 'an empty statement')
-  return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${way}${after}` : ''
+  return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${wayOf(finding)}${after}` : ''
 }
 
 /** The types that the finding is about, where other findings have the same cause. */
