@@ -1,7 +1,7 @@
-import type { Plan } from '../model/plan.js'
+import { type Plan, statementsOf } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
-import { featuresOfCase } from './identity/case-features.js'
+import { featuresOfCase, tellingIn } from './identity/case-features.js'
 import {
   type DifferenceKey,
   formOf,
@@ -12,7 +12,8 @@ import type { Finding } from './investigate/finding.js'
 import {
   alwaysOf,
   atSight,
-  errorOf,
+  computedOf,
+  errorsOf,
   familyOf,
   faultsOf,
   isUnsent,
@@ -21,8 +22,10 @@ import {
   selectsValue,
   silenceOf,
   symptomsOf,
+  UNREDUCED,
   upstreamOf,
   valueFaults,
+  wrongTypeOf,
 } from './looks.js'
 
 /**
@@ -58,7 +61,7 @@ export class Causes {
     const { stepIndex = -1 } = difference.mismatch
     const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
     const plan = { ...evidence.plan, steps: only(evidence.plan.steps) }
-    const features = () => withTypesAnywhere(featuresOfCase(plan, only(evidence.reference.records)))
+    const features = () => featuresOfCase(plan, only(evidence.reference.records))
     const symptoms = isNarrow
       ? [symptomOf(key), silenceOf(key)]
       : [...symptomsOf(key), atSight(key)]
@@ -77,18 +80,22 @@ export class Causes {
   add(finding: FoundCase, first: DifferenceKey, smallest: DifferenceKey): string {
     const { plan } = finding.case
     const id = this.causeOf(finding, smallest)
-    const isOfAnyValue = smallest.kind === 'value' && selectsValue(plan, smallest)
     const alike = mannerOf(first) || symptomOf(first)
     this.explain(id, [
       finding.id,
       formOf(first),
       formOf(smallest),
-      (isOfAnyStatement(smallest) || isOfAnyValue || smallest.kind === 'invariant') &&
-        symptomOf(smallest),
-      (isOfAnyValue || !smallest.uses?.length) && alwaysOf(smallest),
-      ...faultsOf(plan, smallest, finding.attribution?.diagnosis),
+      first.kind !== 'value' && mannerOf(first),
+      isOfAnyStatement(smallest) && symptomOf(smallest),
+      !smallest.uses?.length && alwaysOf(smallest),
+      // One that has two faults in it must not join them.
+      ...(id === finding.id ? faultsOf(plan, smallest, finding.attribution?.diagnosis) : []),
       !isUnsent(plan, smallest) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
+    // A value that is only wrong in binary or in COPY says nothing of other queries.
+    const ways = finding.reduction?.minimal ? deliveriesIn(featuresOfCase(plan)) : NOTHING
+    if (smallest.kind === 'value' && selectsValue(plan, smallest))
+      this.explain(id, [symptomOf(smallest), alwaysOf(smallest)], ways)
     if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest, id === finding.id)
     return id
   }
@@ -107,28 +114,38 @@ export class Causes {
   private causeOf(finding: FoundCase, key: DifferenceKey): string {
     const { plan } = finding.case
     const features = featuresOf(finding)
+    const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
     // Where the statement does not matter, what it has in common with an earlier one does not either.
     const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
-    const error = errorOf(key)
+    const type = wrongTypeOf(key)
+    // Another way to send a type has code of its own.
+    const sent = isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`
+    const computed = finding.reduction?.minimal && computedOf(key, features)
+    const same = [
+      finding.id,
+      ...symptomsOf(key),
+      ...faultsOf(plan, key, finding.attribution?.diagnosis),
+    ]
     const id =
-      this.find([finding.id, ...symptomsOf(key)], () => withTypesAnywhere(features)) ??
       this.find(
-        [...faultsOf(plan, key, finding.attribution?.diagnosis), error, family],
+        [...same, ...errorsOf(key, features), sent || type, family, computed],
         () => features,
-      ) ??
-      this.narrower(family, neededOf(features))
+      ) ?? this.narrower(family, features)
     // What only follows from a fault says nothing of how far that reaches.
     const upstream = finding.reduction && this.find(upstreamOf(plan, key), () => NOTHING)
     if (id === undefined && upstream) return upstream
-    const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
-    if (needs.size > 0) this.explain(id ?? finding.id, [family, error], needs)
+    // How a type is sent says nothing of rows that are lost, or of the other columns of a row.
+    if (needs.size > 0) this.explain(id ?? finding.id, sent ? [sent, type] : [family], needs)
+    this.explain(id ?? finding.id, errorsOf(key, needs))
+    if (id === undefined) this.explain(finding.id, [computed])
     return id ?? finding.id
   }
 
   /** An earlier cause that needed all of these features, and more. A single one is too often there by chance. */
   private narrower(look: Look, features: Features): string | undefined {
-    const rules = (look && tellingIn(features).length > 1 && this.rules.get(look)) || []
-    return rules.find(({ needs }) => !needs.has(UNREDUCED) && isAllIn(features, needs))?.id
+    const telling = new Set(tellingIn(features))
+    const rules = (look && telling.size > 1 && this.rules.get(look)) || []
+    return rules.find(({ needs }) => !needs.has(UNREDUCED) && isAllIn(telling, needs))?.id
   }
 
   /**
@@ -136,7 +153,7 @@ export class Causes {
    * the last may only read what an earlier one has spoilt. To ask again for an answer that never comes takes long, or ends the server.
    */
   private explainByFeatures(id: string, plan: Plan, key: DifferenceKey, isFirst = false): void {
-    const needs = withTypesAnywhere(featuresOfCase(plan))
+    const needs = featuresOfCase(plan)
     const silence = !isOfAnyStatement(key) && needs.size > 0 && silenceOf(key)
     const telling = plan.steps.length === 1 ? tellingIn(needs) : []
     this.explain(id, [silence, telling.length > 0 && symptomOf(key)], needs)
@@ -166,24 +183,27 @@ export class Causes {
   }
 }
 
-/** Most generated queries have these. */
-const EVERYWHERE = /^(?:type:(?:INTEGER|VARCHAR)|WHERE|WITH|function:range)$/
-
-function tellingIn(features: Features): readonly string[] {
-  return [...withTypesAnywhere(features)].filter((one) => !EVERYWHERE.test(one))
+/** Without what a case needs to have rows, unless nothing else is there. */
+function neededOf(features: Features): Features {
+  const telling = tellingIn(features)
+  return telling.length > 0 ? new Set(telling) : features
 }
 
-/** Without the types that a reduction gives to every column whose type does not matter, unless nothing else is there. */
-function neededOf(features: Features): Features {
-  const meant = [...features].filter((one) => !/^column:(?:INTEGER|VARCHAR)$/.test(one))
-  return meant.length > 0 ? new Set(meant) : features
+/** Whether a wrong value needs nothing but its type, and perhaps a way to send it. */
+function isOfType(plan: Plan, key: DifferenceKey, needs: Features): boolean {
+  const others = tellingIn(needs).filter((one) => !one.startsWith('delivery:'))
+  const [only, ...more] = statementsOf(plan)
+  const isAlone = key.kind === 'value' && only?.params.length === 0 && more.length === 0
+  return isAlone && others.length > 0 && others.every((one) => one.startsWith('type:'))
+}
+
+function deliveriesIn(features: Features): Features {
+  return new Set([...features].filter((one) => one.startsWith('delivery:')))
 }
 
 function isAllIn(some: Features, all: Features): boolean {
   return [...some].every((one) => all.has(one))
 }
-
-const UNREDUCED = 'unreduced'
 
 /**
  * A case that did not become small in time has its columns by chance, and a wrong spelling of one type must not explain its lost
@@ -194,18 +214,10 @@ function featuresOf(finding: FoundCase, fromStep = 0): Features {
   const { plan } = finding.case
   const all = featuresOfCase({ ...plan, steps: plan.steps.slice(fromStep) })
   if (finding.reduction?.minimal !== false) return all
-  const isMeant = (one: string) => !EVERYWHERE.test(one) && !/^(?:cast|column):/.test(one)
-  return new Set([...[...all].filter(isMeant), UNREDUCED])
+  return new Set([...tellingIn(all).filter((one) => !one.startsWith('type:')), UNREDUCED])
 }
 
 /** What comes and goes or needs several clients is not reduced, and shows in another statement each time. */
 function isFleeting({ reduction, status, case: { plan } }: FoundCase): boolean {
   return !reduction && (status === 'flaky' || plan.clients !== undefined)
-}
-
-/** A value that the server cannot send is the same wherever it comes from: a cast, a parameter, or a column. */
-function withTypesAnywhere(features: Features): Features {
-  return new Set(
-    [...features].map((name) => name.replace(/^(?:cast|column|parameter|result):/, 'type:')),
-  )
 }

@@ -2,6 +2,7 @@ import { gravityOf } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { splitStatements } from '../sql/split.js'
 import { UNSENT } from './attribution/votes.js'
+import { tellingIn } from './identity/case-features.js'
 import {
   constantFault,
   type DifferenceKey,
@@ -13,10 +14,14 @@ import { isUnanswered } from './unanswered.js'
 /** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
 export type Look = string | undefined | false
 
-/** How it looks in any statement. A value that is wrong by itself is wrong inside of a list, too. */
+/**
+ * How it looks in any statement. A value that is wrong by itself is wrong inside of a list, too, and a commit that is lost while
+ * all nodes are well is lost after a kill.
+ */
 export function symptomsOf(key: DifferenceKey): readonly Look[] {
-  const alone = { ...key, shows: key.shows.replace(/(?: in [A-Z]+)+:/, ':') }
-  return [symptomOf(key), symptomOf(alone), mannerOf(key), alwaysOf(key), silenceOf(key)]
+  const alone = { ...key, shows: key.shows.replace(/(?: in [A-Z]+)+(?=:)|(?<=^\S+) after .*/, '') }
+  const both = [key, alone].flatMap((one) => [symptomOf(one), mannerOf(one)])
+  return [...both, alwaysOf(key), silenceOf(key)]
 }
 
 /**
@@ -46,15 +51,39 @@ export function familyOf({ kind, shows }: DifferenceKey): Look {
   return `family: ${isOfContents ? 'contents' : kind}`
 }
 
+/** The type of the wrong value, without the lists around it. */
+export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
+  const [type] =
+    /MAP|STRUCT|^\w+(?!.* in (?:MAP|STRUCT))/.exec(types.length === 1 ? types.join() : shows) ?? []
+  return kind === 'value' && `wrong type: ${type}`
+}
+
+/**
+ * The functions and operators of a smallest case. A reduction puts a constant in place of each that does not matter, so what is
+ * wrong with `>` needs it in a CHECK, in a DELETE and in a query, and nothing else is in all of them.
+ */
+export function computedOf(key: DifferenceKey, features: ReadonlySet<string>): Look {
+  const computed = tellingIn(features).filter((one) => /^(?:function|operator):/.test(one))
+  const isOfResult = key.kind === 'type' || familyOf(key) === 'family: contents'
+  return isOfResult && computed.length > 0 && `computed: ${computed.toSorted().join(' ')}`
+}
+
 /** The family, for rules that hold without a reduction. What is graver than a wrong value is always looked into. */
 export function atSight(key: DifferenceKey): Look {
   return gravityOf(key.kind) === gravityOf('value') && `at sight: ${familyOf(key)}`
 }
 
-/** The error of the subject, whether rows or another error would have been right. */
-export function errorOf({ change = '' }: DifferenceKey): Look {
-  return /^an(?:other)? (error: .*)/.exec(change)?.[1]
+/** The error of the subject, whether rows or another error would have been right, with each feature that may lead to it. */
+export function errorsOf(
+  { change = '' }: DifferenceKey,
+  features: ReadonlySet<string>,
+): readonly Look[] {
+  const error = /^an(?:other)? (error: .*)/.exec(change)?.[1]
+  return [...features].map((one) => error && one !== UNREDUCED && `${error} with ${one}`)
 }
+
+/** Stands among the features of a case that did not become small in time. */
+export const UNREDUCED = 'unreduced'
 
 /** What the server does wrong, as far as a smallest case says more than its features. */
 export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
@@ -72,26 +101,35 @@ function specialValueOf(plan: Plan, key: DifferenceKey): Look {
   return word && `the value ${word.toLowerCase()}`
 }
 
-/** How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. */
+/**
+ * How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. A row with one wrong
+ * length is unreadable in whichever way its other bytes make it, and NoData is the description of a statement without rows. What
+ * an oracle says of a whole case has no statement to tell it from the next.
+ */
 export function mannerOf({ kind, shows }: DifferenceKey): Look {
+  if (/^(?:invariant|\w+-commit|stale-read)$/.test(kind)) return `manner: ${shows}`
+  if (kind === 'protocol')
+    return `manner: ${MISCOUNTED.test(shows) ? 'a wrong length' : shows.replace("'n'", "'T'")}`
   const how = shows.replace(/^.*: /, '')
   return kind === 'value' && !VAGUE.test(how) && `manner: ${how}`
 }
+
+const MISCOUNTED =
+  /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length|^no message has/
 
 const VAGUE = /^(?:another|misread|NULL became|.* became no value|a value became NULL)/
 
 /** What a server does wrong with values of more types than this one, or with all of this type. Most needs a value that is only selected. */
 export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
-  const { kind, shows, types } = key
-  const isBinary = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
+  const { kind, shows, types, fault } = key
+  const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
+  const isBinary = isAsked || fault?.startsWith('bytes ')
   if (isBinary && shows.endsWith('no value')) return ['unreadable in binary']
   if (!selectsValue(plan, key)) return []
   if (isUnsent(plan, key)) return [unsent(plan, key)]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
-  const type = `type: ${deliveryOf(plan)} ${types
-    .join()
-    .replace(/\(.*\)/s, '')
-    .replace(/\[.*/, '[]')}`
+  const name = types.join().replace(/\(.*\)/s, '')
+  const type = `type: ${deliveryOf(plan)} ${name.replace(/\[.*/, '[]')}`
   const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
   const manner = mannerOf(key)
   return [isMistaken && type, manner && `${manner}, alone`]

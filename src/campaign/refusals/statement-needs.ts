@@ -1,10 +1,13 @@
 import { deliveryFeatures } from '../../corpus/features/delivery-features.js'
-import { readStatements } from '../../corpus/features/reading.js'
+import { type FunctionNames, readStatements } from '../../corpus/features/reading.js'
 import { statementFeatures } from '../../corpus/features/statement-features.js'
 import { typeFeatures } from '../../corpus/features/type-features.js'
-import { ANY_FUNCTION } from '../../findings/identity/case-features.js'
 import type { StepRecord } from '../../model/history.js'
 import type { Plan, Step } from '../../model/plan.js'
+import { isKeyword } from '../../sql/keywords.js'
+
+/** Every name that a text calls counts as a function, even a macro of the case, but no keyword: `FROM (`. */
+const ANY_FUNCTION = { has: (name: string) => !isKeyword(name) } as unknown as FunctionNames
 
 /**
  * Features that say nothing about the endpoint: rules for comparing, the position of a parameter, and the simple

@@ -1,17 +1,11 @@
 import { printDelivery } from '../../cases/wire-form.js'
-import type { FunctionNames } from '../../corpus/features/reading.js'
 import { readStatements } from '../../corpus/features/reading.js'
 import { statementFeatures } from '../../corpus/features/statement-features.js'
 import { typeFeatures } from '../../corpus/features/type-features.js'
 import type { StepRecord } from '../../model/history.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
-import { isKeyword } from '../../sql/keywords.js'
 import type { Token } from '../../sql/lexer.js'
-
-/** Every name that a text calls counts as a function, even a macro of the case, but no keyword: `FROM (`. */
-export const ANY_FUNCTION = {
-  has: (name: string) => !isKeyword(name),
-} as unknown as FunctionNames
+import { usesOf } from './uses.js'
 
 /** Nearly every case has these, so they say nothing about its fault. */
 const USUAL =
@@ -25,8 +19,10 @@ export function featuresOfCase(
   plan: Plan,
   records: readonly StepRecord[] = [],
 ): ReadonlySet<string> {
+  // The name of a table with a list of columns, as in `(VALUES (0)) x(c)`, is no function.
+  const called = new Set(['count', ...statementsOf(plan).flatMap(({ sql }) => usesOf(sql))])
   const all = readStatements(plan, { records, explained: [] }).flatMap((read) => [
-    ...statementFeatures({ ...read, tokens: read.tokens.filter(isNoWordOfType) }, ANY_FUNCTION),
+    ...statementFeatures({ ...read, tokens: read.tokens.filter(isNoWordOfType) }, called),
     ...typeFeatures(read),
   ])
   // Each word is a feature: what is wrong with binary parameters is so in a prepared statement and in a pipeline, too.
@@ -34,9 +30,22 @@ export function featuresOfCase(
     const words = printDelivery(one)?.replace(/^(?:prepared|pipeline)/, 'extended $&')
     return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
   })
-  // A clause is the same in a query and in the SELECT of an INSERT.
-  const named = all.filter((one) => !USUAL.test(one)).map((one) => one.replace(/^clause:.* /, ''))
+  // A clause is the same in a query and in the SELECT of an INSERT; a type in a cast, a parameter and a column.
+  const named = all
+    .filter((one) => !USUAL.test(one))
+    .map((one) =>
+      one.replace(/^clause:.* /, '').replace(/^(?:cast|column|parameter|result):/, 'type:'),
+    )
   return new Set([...named, ...deliveries])
+}
+
+/** A case needs these to have rows and to show them, whatever is wrong with them. */
+const FOR_ROWS =
+  /^(?:type:(?:INTEGER|VARCHAR)|WHERE|WITH|function:(?:range|generate_series|count|sum|list))$/
+
+/** The features that say more of a fault than that it needs rows. */
+export function tellingIn(features: ReadonlySet<string>): readonly string[] {
+  return [...features].filter((one) => !FOR_ROWS.test(one))
 }
 
 /** `WITH TIME ZONE` is part of a type, and no clause. */

@@ -187,3 +187,73 @@ test('a fault of UPDATE is one cause on any columns, with RETURNING or without',
     ),
   ).toEqual([0, 0, 0])
 })
+
+test('a fault of an operator is one cause in whichever statement, and that of another operator a second', () => {
+  const rows = { kind: 'affected-rows' } as const
+  expect(
+    causesOf(
+      ['CREATE TABLE t (c INTEGER CHECK (0 > 0));', { kind: 'state' }],
+      [`${TABLE} DELETE FROM t WHERE c > 0;`, rows],
+      [`${TABLE} UPDATE t SET c = 0 WHERE c > 0;`, rows],
+      [`${TABLE} DELETE FROM t WHERE c <= 0;`, rows],
+    ),
+  ).toEqual([0, 0, 0, 3])
+})
+
+test('what only makes rows and shows them does not tell two causes apart', () => {
+  const paged = (from: string) =>
+    [`-- @delivery extended fetch=2\nSELECT ${from};`, { kind: 'row-count' }] as const
+  expect(
+    causesOf(
+      paged('0 FROM range(3)'),
+      paged('sum(0) FROM generate_series(2)'),
+      paged('0 FROM (VALUES (0)) x(c)'),
+    ),
+  ).toEqual([0, 0, 0])
+})
+
+/** A wrong value in the only column of a query. */
+function wrong(type: string, how: string, way = '') {
+  const text = `${way && `-- @delivery ${way}\n`}SELECT '1'::${type};`
+  return [text, { types: [type], shows: `${type}: ${how}` }] as const
+}
+
+test('a wrong spelling of a type explains neither its binary form, nor another column, nor lost rows', () => {
+  const both = "SELECT '1'::FLOAT, '1'::UUID;"
+  expect(
+    causesOf(
+      wrong('FLOAT', 'misread by clients'),
+      wrong('FLOAT', 'a value became no value'),
+      wrong('FLOAT', 'another number', 'extended results=binary'),
+      [both, { types: ['FLOAT', 'UUID'], shows: 'UUID: another text' }],
+      ["SELECT '1'::FLOAT UNION SELECT 2;", { kind: 'row-count' }],
+    ),
+  ).toEqual([0, 0, 2, 3, 4])
+})
+
+test('a number that is only wrong in COPY does not explain the wrong numbers of other queries', () => {
+  const copied = wrong('INTEGER', 'another number', 'copy')
+  const shows = { shows: 'INTEGER: another number' }
+  expect(
+    causesOf(copied, ['SELECT 7 // 2;', shows], ['-- @delivery copy\nSELECT 1 + 1;', shows]),
+  ).toEqual([0, 1, 0])
+})
+
+test('a row with a wrong length is one cause, however its bytes are read', () => {
+  const broken = (shows: string) => ["SELECT 'é';", { kind: 'protocol', shows }] as const
+  expect(
+    causesOf(
+      broken('a row is longer than what it holds'),
+      broken('a row has a cell of n bytes'),
+      broken("a message of type 'C' has no place here"),
+    ),
+  ).toEqual([0, 0, 2])
+})
+
+test('a commit that is lost without a fault explains one that is lost after a kill, and not the other way', () => {
+  const lost = (shows: string) => ['SELECT 0;', { kind: 'lost-commit', shows }] as const
+  const [plain, killed] = [lost('lost-commit'), lost('lost-commit after kill')]
+  const other = ['SELECT 1, 2;', killed[1]] as const
+  expect(causesOf(plain, other)).toEqual([0, 0])
+  expect(causesOf(other, plain)).toEqual([0, 1])
+})
