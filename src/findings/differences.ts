@@ -48,14 +48,14 @@ export function differencesIn(
     trial.verdicts.filter((one) => !isOfStep(one)),
   ]
   for (const { oracle, verdict } of [...ofSteps, ...others]) {
-    const look = new Look(oracle, { profile, known, all, asRun: trial.evidence })
-    const blockedAt = look.from(verdict)
+    const search = new Search(oracle, { profile, known, all, asRun: trial.evidence })
+    const blockedAt = search.from(verdict)
     if (blockedAt !== undefined) return { all, blockedAt }
   }
   return { all, blockedAt: undefined }
 }
 
-interface LookOptions {
+interface SearchOptions {
   readonly profile: Profile
   readonly known: KnownDifferences
   /** What was found so far, also by the oracles before this one. */
@@ -63,13 +63,13 @@ interface LookOptions {
   readonly asRun: Evidence
 }
 
-class Look {
+class Search {
   private readonly used = new Set<string>()
   private readonly before: readonly CaseDifference[]
 
   constructor(
     private readonly oracle: Oracle,
-    private readonly options: LookOptions,
+    private readonly options: SearchOptions,
   ) {
     this.before = [...options.all]
   }

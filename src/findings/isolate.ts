@@ -1,4 +1,3 @@
-import type { Plan } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
 import { isRead } from '../sql/statement-kind.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
@@ -29,11 +28,14 @@ export async function isolated(
   { difference, others, trial }: WaitingDifference,
   place: LookPlace,
 ): Promise<Isolated> {
+  const { plan } = trial.evidence
+  const { oracles, settings } = place.investigation
   const before = others.slice(0, others.indexOf(difference))
   for (const gone of [allBut(difference, trial), stepsOf(before)]) {
     if (difference.mismatch.stepIndex !== undefined) gone.delete(difference.mismatch.stepIndex)
     if (gone.size === 0) continue
-    const shorter = await tryWithout(trial, gone, place)
+    const steps = plan.steps.filter((_, index) => !gone.has(index))
+    const shorter = await tryPlan({ ...plan, steps }, place.sides, oracles, settings)
     const { all } = differencesIn(shorter, place.sides.profile, place.known)
     const same = all.find((one) => !one.known && isSame(one, difference))
     if (same) return blindTo(all.slice(0, all.indexOf(same)), same, shorter, place)
@@ -53,18 +55,6 @@ function allBut(
 
 function stepsOf(differences: readonly CaseDifference[]): Set<number> {
   return new Set(differences.flatMap(({ mismatch }) => mismatch.stepIndex ?? []))
-}
-
-export function tryWithout(
-  { evidence: { plan } }: Pick<Trial, 'evidence'>,
-  steps: ReadonlySet<number>,
-  { sides, investigation: { oracles, settings } }: LookPlace,
-): Promise<Trial> {
-  return tryPlan(withoutSteps(plan, steps), sides, oracles, settings)
-}
-
-export function withoutSteps(plan: Plan, gone: ReadonlySet<number>): Plan {
-  return { ...plan, steps: plan.steps.filter((_, index) => !gone.has(index)) }
 }
 
 function isSame(one: CaseDifference, other: CaseDifference): boolean {

@@ -2,10 +2,11 @@ import { TargetLost } from '../../model/errors.js'
 import type { History } from '../../model/history.js'
 import type { Plan } from '../../model/plan.js'
 import type { Target } from '../../model/target.js'
-import type { Mismatch, Oracle } from '../../model/verdict.js'
 import { isAbsent } from '../../targets/absent.js'
 import { isCutShort } from '../../trial/cut-short.js'
 import { execute, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
+import type { FoundMismatch } from '../identity/signature.js'
+import type { Investigation } from '../investigate/investigate.js'
 import { inSubquery, onSingleNodes, otherDeliveries, type PlanVariant } from './plan-variants.js'
 import type { ReferenceVariant } from './reference-stability.js'
 import { type Attribution, type AttributionRun, decide, rightAsText, UNSENT } from './votes.js'
@@ -15,18 +16,12 @@ const SUBJECT_VOTES = 2
 
 const VOTING_MS_MAX = 30_000
 
-export interface ReducedMismatch {
-  readonly trial: Trial
-  readonly oracle: Oracle
-  readonly mismatch: Mismatch
+interface ReducedMismatch extends FoundMismatch {
   readonly isFlaky: boolean
 }
 
-export interface AttributionOptions {
-  readonly settings: TrialSettings
+interface AttributionOptions extends Pick<Investigation, 'settings' | 'nowMs' | 'signal'> {
   readonly perturbed: readonly ReferenceVariant[]
-  readonly nowMs: () => number
-  readonly signal: AbortSignal
 }
 
 /**

@@ -15,23 +15,13 @@ export interface PlanVariant {
 interface Way {
   readonly what: string
   readonly delivery: Statement['delivery']
-  readonly wire: WireForm | undefined
-  readonly needs: Capability | undefined
+  readonly wire?: WireForm
+  readonly needs?: Capability
 }
 
 const WAYS: readonly Way[] = [
-  {
-    what: 'with every statement as a simple query',
-    delivery: 'simple',
-    wire: undefined,
-    needs: undefined,
-  },
-  {
-    what: 'with every statement parsed anew and all values as text',
-    delivery: 'extended',
-    wire: undefined,
-    needs: undefined,
-  },
+  { what: 'with every statement as a simple query', delivery: 'simple' },
+  { what: 'with every statement parsed anew and all values as text', delivery: 'extended' },
   {
     what: 'with every result in binary',
     delivery: 'extended',

@@ -2,7 +2,7 @@ import { unrepeatedIn, unrepeatedInAny } from '../../judge/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
-import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js'
+import { mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { execute, judged, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
@@ -71,7 +71,9 @@ export async function steadyMismatch(
     )
   const isWhole = !hasUnrepeated({ ...evidence, unrepeated })
   const left = isWhole ? [mismatch] : judge(evidence.subject, unrepeated)
-  const same = left.find((one) => isSamePlace(one, mismatch))
+  const same = left.find(
+    (one) => one.mismatch === mismatch.mismatch && one.stepIndex === mismatch.stepIndex,
+  )
   // An oracle may not know what is not repeated. Then it must agree about the reference's own runs.
   const doubtful = same ? unrepeated : undefined
   for (const { what, history } of again) {
@@ -84,10 +86,6 @@ export async function steadyMismatch(
   return {
     found: { trial: { ...trial, evidence: { ...evidence, unrepeated } }, oracle, mismatch: same },
   }
-}
-
-function isSamePlace(one: Mismatch, other: Mismatch): boolean {
-  return one.mismatch === other.mismatch && one.stepIndex === other.stepIndex
 }
 
 function unrepeatedBy(

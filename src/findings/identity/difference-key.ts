@@ -6,8 +6,12 @@ import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { formerClassOf } from '../../targets/postgres-protocol/sqlstate.js'
 import { changeText } from './change-text.js'
-import { differencePattern, differencePatternText } from './difference-pattern.js'
-import { type DifferencePattern, involvedTypes } from './fingerprint.js'
+import {
+  type DifferencePattern,
+  differencePattern,
+  differencePatternText,
+} from './difference-pattern.js'
+import { involvedTypes } from './fingerprint.js'
 import { culprit } from './signature.js'
 import { usesOf } from './uses.js'
 

@@ -13,9 +13,21 @@ import {
 } from '../../values/canonical-tree.js'
 import { END_LOST, valueDifferenceOf } from '../../values/compare/value-difference.js'
 import { unreadable } from '../../values/postgres/column-reader.js'
-import type { DifferencePattern } from './fingerprint.js'
 import { evidenceOf } from './seen-in.js'
 import { sizeLimit } from './size-limit.js'
+
+/** How the answers of a finding differ, regardless of the statement and its values. */
+export interface DifferencePattern {
+  /** `rounded`, `infinity became NULL`, `fewer rows`, `rows where error conversion was right`. */
+  readonly how: string
+  /** The innermost type that differs; undefined where no value differs. `inside` lists the types that contain it. */
+  readonly type?: string
+  readonly inside: readonly string[]
+  /** Where rows or the end of a text are lost: the size at which they are (size-limit.ts). */
+  readonly limit?: string
+  /** What several ways to differ have in common: a text that no client can read, with `n` for numbers, or the order of fields. */
+  readonly fault?: string
+}
 
 /**
  * How the answers of a mismatch differ, regardless of the statement. It has no names, numbers or texts of the values,
@@ -188,10 +200,7 @@ function withoutNames({ mismatch, summary }: Mismatch): string {
 }
 
 function moreOrFewer(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const sizes = answersAt(evidence, mismatch).map(([ours, theirs]) => [
-    sizeOf(ours),
-    sizeOf(theirs),
-  ])
+  const sizes = answersAt(evidence, mismatch).map((pair) => pair.map(sizeOf))
   const firstDifference = sizes.find(([ours, theirs]) => ours !== theirs)
   const [ours = 0, theirs = 0] = firstDifference ?? []
   if (theirs >= ours) return plain('more rows')
@@ -204,17 +213,15 @@ function sizeOf(outcome: Outcome | undefined): number {
 }
 
 function answers(evidence: Evidence, mismatch: Mismatch): string {
-  const pairs = answersAt(evidence, mismatch).map(([ours, theirs]) => [
-    answer(ours),
-    answer(theirs),
-  ])
+  const pairs = answersAt(evidence, mismatch).map((pair) => pair.map(answerKind))
   const firstDifference = pairs.find(([ours, theirs]) => ours !== theirs)
   return firstDifference
     ? `${firstDifference[1]} where ${firstDifference[0]} was right`
     : mismatch.mismatch
 }
 
-function answer(outcome: Outcome | undefined): string {
+/** `rows`, `done`, `error catalog`, `unknown timeout`. */
+export function answerKind(outcome: Outcome | undefined): string {
   if (!outcome) return 'nothing'
   if (outcome.kind === 'error') return `error ${outcome.errorClass}`
   return outcome.kind === 'unknown' ? `unknown ${outcome.reason}` : outcome.kind

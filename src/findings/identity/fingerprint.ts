@@ -1,29 +1,16 @@
 import { createHash } from 'node:crypto'
 import type { Evidence } from '../../model/history.js'
-import type { Outcome } from '../../model/outcome.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { answerKind, type DifferencePattern } from './difference-pattern.js'
 import { contextOf, deliveriesOf } from './preconditions.js'
 
 /** Increase this with every change by which an existing finding would get another id. */
 export const FINGERPRINT_VERSION = 2
 
 const DIGITS = 8
-
-/** How the answers of a finding differ, regardless of the statement and its values (difference-pattern.ts). */
-export interface DifferencePattern {
-  /** `rounded`, `infinity became NULL`, `fewer rows`, `rows where error conversion was right`. */
-  readonly how: string
-  /** The innermost type that differs; undefined where no value differs. `inside` lists the types that contain it. */
-  readonly type?: string
-  readonly inside: readonly string[]
-  /** Where rows or the end of a text are lost: the size at which they are (size-limit.ts). */
-  readonly limit?: string
-  /** What several ways to differ have in common: a text that no client can read, with `n` for numbers, or the order of fields. */
-  readonly fault?: string
-}
 
 /** The facts about a reduced finding from which its id is computed. */
 export interface FindingFacts {
@@ -141,16 +128,10 @@ function withoutParameters(name: string): string {
 
 function answerAt({ mismatch, evidence, part }: FindingFacts, side: 'reference' | 'subject') {
   const record = evidence[side].records.find(({ stepIndex }) => stepIndex === mismatch.stepIndex)
-  return answerShape(record?.outcomes[part] ?? record?.outcomes.at(-1))
-}
-
-/** An answer as it is used in an id: `rows`, `done`, the class of an error, or the protocol violation. */
-export function answerShape(outcome: Outcome | undefined): string {
-  if (!outcome) return 'nothing'
-  if (outcome.kind === 'error') return `error ${outcome.errorClass}`
+  const outcome = record?.outcomes[part] ?? record?.outcomes.at(-1)
   // The kind of protocol violation, without lengths and numbers of columns.
-  if (outcome.kind === 'violation') return `violation ${outcome.what.replaceAll(/-?\d+/g, 'n')}`
-  return outcome.kind === 'unknown' ? `unknown ${outcome.reason}` : outcome.kind
+  if (outcome?.kind === 'violation') return `violation ${outcome.what.replaceAll(/-?\d+/g, 'n')}`
+  return answerKind(outcome)
 }
 
 /** The distinct types of the reference's columns and of the parameters, in order of appearance. */

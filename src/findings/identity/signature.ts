@@ -2,11 +2,12 @@ import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
-import type { Mismatch, Oracle } from '../../model/verdict.js'
+import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { isAbsent } from '../../targets/absent.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
-import { differencePattern, differencePatternText } from './difference-pattern.js'
+import { answerKind, differencePattern, differencePatternText } from './difference-pattern.js'
 import { messageTemplate } from './message-template.js'
 
 export interface FoundMismatch {
@@ -31,15 +32,24 @@ export interface MismatchSignature {
   readonly pattern: string
   /** How often statements of each kind fail on the reference. In a smaller case no more of them may fail. */
   readonly failures: ReadonlyMap<string, number>
+  /** Set where the oracle judges the subject alone, and does not say the same of the reference. In a smaller case it must not. */
+  readonly blamesReference?: (plan: Plan, reference: History) => boolean
   /** The types of the subject's profile, by which its values are read. */
   readonly types: Profile['types']
 }
 
 export function signatureOf(
   { oracle, mismatch, trial }: FoundMismatch,
-  { types }: Profile,
+  profile: Profile,
 ): MismatchSignature {
   const { evidence } = trial
+  const { types } = profile
+  const blamesReference = (plan: Plan, reference: History) =>
+    mismatchesIn(oracle.judge({ plan, reference, subject: reference }, profile)).some(
+      (one) => one.mismatch === mismatch.mismatch,
+    )
+  const isCompared =
+    oracle.judgesSubjectAlone && !evidence.concurrent && !isAbsent(evidence.reference.target)
   return {
     oracle: oracle.name,
     mismatch: mismatch.mismatch,
@@ -47,6 +57,7 @@ export function signatureOf(
     answers: answersOf(mismatch, evidence),
     pattern: patternOf(mismatch, evidence, types),
     failures: failuresOf(evidence.plan, evidence.reference),
+    ...(isCompared && !blamesReference(evidence.plan, evidence.reference) && { blamesReference }),
     types,
   }
 }
@@ -151,10 +162,7 @@ function lastOutcome({ records }: History, stepIndex: number): Outcome | undefin
 
 /** `rows` and `done` are both `ok`, because the reduction may remove a RETURNING. */
 function answer(outcome: Outcome | undefined): string {
-  if (!outcome) return 'nothing'
-  if (outcome.kind === 'error') return `error ${outcome.errorClass}`
-  if (outcome.kind === 'unknown') return `unknown ${outcome.reason}`
-  return outcome.kind === 'violation' ? 'violation' : 'ok'
+  return answerKind(outcome).replace(/^(?:rows|done)$/, 'ok')
 }
 
 function withoutMessage(answered: string): string {

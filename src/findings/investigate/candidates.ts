@@ -61,6 +61,7 @@ export function candidateRunner(
   lanes: readonly Sides[],
   options: CandidateSettings,
 ): CandidateRunner {
+  const { settings, oracles } = options
   const shown = new WeakMap<Case, MismatchTrial>()
   const tiers: CandidateCounts = { reference: 0, subject: 0 }
   const stillFails = async (candidate: Case, worker: number): Promise<CandidateResult> =>
@@ -69,7 +70,8 @@ export function candidateRunner(
       : ((await unlessCutShort(() => ask(candidate, worker))) ?? NOT_RUN)
   const ask = async (candidate: Case, worker: number): Promise<CandidateResult> => {
     const sides = lanes[worker] as Sides
-    const reference = await runReference(candidate.plan, sides, options)
+    const side = { scope: settings.nextScope(), settings, oracles, profile: sides.profile }
+    const reference = await execute(candidate.plan, sides.reference, side)
     const refused = refusal(candidate.plan, reference, options)
     tiers[refused === undefined ? 'subject' : 'reference'] += 1
     if (refused !== undefined) return { fails: false, instead: refused }
@@ -99,6 +101,7 @@ function refusal(
   const isOfRows = gravityOf(signature.mismatch) === gravityOf('value')
   if (isOfRows && listsWholeServer(plan) && !listsWholeServer(original.plan))
     return 'it lists what else the server has'
+  if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
   const anew = failsAnew(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)
   if (mayShow(plan, reference, signature)) return undefined
@@ -122,13 +125,4 @@ async function askSubject(
     if (mismatch) return { trial, mismatch }
     if (attempt >= attempts()) return { instead: describeOutcomeOf(trial) }
   }
-}
-
-function runReference(
-  plan: Plan,
-  { reference, profile }: Sides,
-  { settings, oracles }: CandidateSettings,
-): Promise<History> {
-  const side = { scope: settings.nextScope(), settings, oracles }
-  return execute(plan, reference, { ...side, profile })
 }

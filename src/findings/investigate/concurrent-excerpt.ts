@@ -5,17 +5,14 @@ import type { FoundMismatch } from '../identity/signature.js'
 
 const STEPS_MAX = 60
 
-/** A part of a concurrent run that a person can read: a few steps, with the mismatch among them. */
-export type ConcurrentExcerpt = Pick<FoundMismatch, 'trial' | 'mismatch'>
-
 /**
  * Cuts an excerpt from a run: the last steps up to the one with the mismatch. For a mismatch without a step: the
  * transactions whose keys it names, with the subject's answers.
  */
 export function storyOf(
-  { trial, mismatch }: FoundMismatch,
+  { trial, oracle, mismatch }: FoundMismatch,
   concurrent: Concurrent,
-): ConcurrentExcerpt {
+): FoundMismatch {
   const { stepIndex } = mismatch
   const evidence =
     stepIndex === undefined
@@ -24,6 +21,7 @@ export function storyOf(
   const first = evidence.plan.steps.length - 1
   return {
     trial: { ...trial, evidence },
+    oracle,
     mismatch: stepIndex === undefined ? mismatch : { ...mismatch, stepIndex: first },
   }
 }

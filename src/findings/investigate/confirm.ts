@@ -85,8 +85,7 @@ const OFTEN_ENOUGH = 0.2
  * 95 % are accepted.
  */
 export function attemptsFor({ seen, of }: Pick<ReproductionCounts, 'seen' | 'of'>): number {
-  if (seen === 0 || of === 0) return 1
-  if (seen >= of) return 1
+  if (seen === 0 || seen >= of) return 1
   return Math.ceil(Math.log(MISSED) / Math.log(1 - seen / of))
 }
 

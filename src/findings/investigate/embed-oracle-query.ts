@@ -26,13 +26,9 @@ export async function embedOracleQuery(
     const trial = await tryPlan(plan, sides, judges, settings)
     const shown = mismatchOf(trial)
     const again = shown && { trial, ...shown }
-    if (again && isSame(again, found)) return again
+    if (again && wayOf(again) === wayOf(found)) return again
   }
   return found
-}
-
-function isSame(one: FoundMismatch, other: FoundMismatch): boolean {
-  return wayOf(one) === wayOf(other)
 }
 
 function wayOf({ oracle, mismatch, trial }: FoundMismatch): string {

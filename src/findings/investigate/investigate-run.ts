@@ -8,19 +8,13 @@ import { countRuns, together } from './confirm.js'
 import { findingOf } from './finding.js'
 import type { Investigation, InvestigationResult } from './investigate.js'
 
-export interface ConcurrentMismatch {
-  readonly found: FoundMismatch
-  readonly concurrent: Concurrent
-  readonly from: CaseId | undefined
-}
-
 /**
  * Concludes a mismatch that shows only while clients run concurrently. The whole run is repeated as often as a mismatch
  * is confirmed. The case is not reduced; an excerpt of its serial order shows what happened.
  */
 export async function concludeRun(
-  { found, concurrent, from }: ConcurrentMismatch,
-  sides: Sides,
+  found: FoundMismatch,
+  { concurrent, from, sides }: { concurrent: Concurrent; from: CaseId | undefined; sides: Sides },
   investigation: Investigation,
 ): Promise<InvestigationResult> {
   const plan = askedAfter(found, concurrent)
@@ -39,7 +33,7 @@ export async function concludeRun(
         : `it showed in ${runs.seen} of ${runs.of} runs, which may be chance`
     return { kind: 'doubtful', because: `${found.mismatch.summary}; ${doubt}` }
   }
-  return findingOf({ ...storyOf(found, concurrent), oracle }, { sides, from, plan, runs })
+  return findingOf(storyOf(found, concurrent), { sides, from, plan, runs })
 }
 
 /** The plan of the run. Where the mismatch was found by a check, the plan also sends that check, after its clients. */

@@ -23,7 +23,12 @@ import { embedOracleQuery, stillAsks } from './embed-oracle-query.js'
 import { type Finding, findingOf } from './finding.js'
 import { concludeRun } from './investigate-run.js'
 import { type TemplateSearchResult, tryTemplates } from './repro-templates.js'
-import { type ConfirmedReduction, type ShrinkOptions, shrink } from './shrink.js'
+import {
+  type ConfirmedReduction,
+  type ShrinkOptions,
+  type ShrinkProgress,
+  shrink,
+} from './shrink.js'
 import { upToMismatch } from './up-to-mismatch.js'
 
 /** How often a confirmation is started at most. It is repeated where a process died in the middle of it. */
@@ -71,7 +76,7 @@ export async function investigate(
   const { concurrent } = asFound.trial.evidence
   const tell = asked.tell ?? (() => undefined)
   tell(`confirming: ${asFound.mismatch.summary}`)
-  if (concurrent) return concludeRun({ found: asFound, concurrent, from }, sides, asked)
+  if (concurrent) return concludeRun(asFound, { concurrent, from, sides }, asked)
   const quick = withShortTimeout(asFound, asked)
   const perturbed = await quick.perturbed()
   const isAskedLast = asFound.oracle.checksFollowPlan === true
@@ -134,15 +139,19 @@ export function withShortTimeout(
   return { ...all, settings: { ...settings, timeoutMs } }
 }
 
-/** Looks for a finding that always shows in very simple cases first. An oracle's query has no simpler form. */
+/**
+ * Looks for a finding in very simple cases first. An oracle's query has no simpler form, and neither has what comes and goes, unless it is
+ * a wrong value: other faults of its case may have kept the further runs from getting to it.
+ */
 async function simplestOf(
   found: FoundMismatch,
   first: ReproductionCounts,
   sides: Sides,
   { reduceBudgetMs, oracles, settings, nowMs, signal }: Investigation,
 ): Promise<TemplateSearchResult> {
-  const isSure = first.seen === first.of && reduceBudgetMs > 0
-  if (!isSure || stillAsks(found.trial.evidence.plan)) return { shown: undefined, executions: 0 }
+  const maybe = first.seen === first.of || found.mismatch.mismatch === 'value'
+  if (!maybe || reduceBudgetMs === 0 || stillAsks(found.trial.evidence.plan))
+    return { shown: undefined, executions: 0 }
   const run = (plan: Plan): Promise<Trial> => tryPlan(plan, sides, oracles, settings)
   // Half of the time is kept for the reduction, so that an interrupted one makes progress when it is continued.
   const deadlineMs = nowMs() + reduceBudgetMs / 2
@@ -174,12 +183,13 @@ async function fromSimplest(
     return { reduction, tiers, runs: first, shown: { trial, mismatch } }
   }
   const oracles = all.oracles.slice(0, all.oracles.indexOf(oracle) + 1)
-  const seen = {
-    original: { ...original, plan },
-    signature: signatureOf(shown, sides.profile),
-    first: { ...first, last: { trial, mismatch } },
-    deadlineMs,
-  }
+  const signature = signatureOf(shown, sides.profile)
+  const runs =
+    first.seen === first.of
+      ? { ...first, last: { trial, mismatch } }
+      : await confirmUndisturbed(plan, signature, sides, { ...all, oracles })
+  if (runs.seen < runs.of) return undefined
+  const seen = { original: { ...original, plan }, signature, first: runs, deadlineMs }
   const shrunk = await smaller(seen, sides, { ...all, oracles })
   if (!shrunk) return undefined
   const { reduction } = shrunk
@@ -198,26 +208,19 @@ async function smaller(
   sides: Sides,
   investigation: Investigation,
 ): Promise<ConfirmedReduction | undefined> {
-  const { reduceBudgetMs, nowMs, signal, settings, oracles, shrinking } = investigation
+  const { reduceBudgetMs, nowMs, signal, settings, oracles, shrinking, tell } = investigation
   if (isUnconfirmed(first) || reduceBudgetMs === 0) return undefined
   const grammar = await investigation.grammar?.()
   const shouldStop = () => signal.aborted || nowMs() > deadlineMs
   const limited = { ...settings, timeoutMs: candidateTimeoutMs(settings.timeoutMs, first) }
-  const common = { original, signature, runs: first, oracles, grammar, shouldStop }
-  const task = { ...common, settings: limited }
-  return shrink(task, sides, { ...shrinking, onProgress: smallerTold(investigation) })
-}
-
-/** Reports the current size of the case, in addition to the caller's own progress function. */
-function smallerTold({ tell, shrinking }: Investigation): ShrinkOptions['onProgress'] {
-  const first = shrinking?.onProgress
-  if (!tell) return first
-  tell('making it smaller')
-  return (progress) => {
-    first?.(progress)
+  const task = { original, signature, runs: first, oracles, grammar, shouldStop, settings: limited }
+  tell?.('making it smaller')
+  const onProgress = (progress: ShrinkProgress) => {
+    shrinking?.onProgress?.(progress)
     const { steps } = progress.case.plan
-    tell(`making it smaller: ${steps.length} steps after ${progress.executions} executions`)
+    tell?.(`making it smaller: ${steps.length} steps after ${progress.executions} executions`)
   }
+  return shrink(task, sides, { ...shrinking, onProgress })
 }
 
 async function conclude(
@@ -243,7 +246,7 @@ async function conclude(
   const finding = findingOf(shown, { sides, from: original.header.from, plan, runs })
   investigation.tell?.('asking whose fault it is')
   const attribution =
-    isUnconfirmed(first) || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
+    (!shrunk && isUnconfirmed(first)) || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
       ? undefined
       : await attribute({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
           ...investigation,

@@ -5,6 +5,7 @@ import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { parseDuckType } from '../../types/duck-type.js'
+import { isTextual } from '../../types/opaque-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../../values/canonical-tree.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { simplerTypes } from '../../values/simpler-types.js'
@@ -72,14 +73,11 @@ function wrongValues(
   return differingCells(ours, theirs, types).flatMap(({ column, reference, subject }) => {
     if (column.type.kind !== 'duckdb') return []
     const type = column.type.name
-    // Where the subject's value cannot be parsed, any part may be the reason.
-    const right = new Set(partsOf({ cell: subject, type }).map(({ cell }) => cell))
-    const parts = partsOf({ cell: reference, type })
-    const missing = parts.filter(({ cell }) => !right.has(cell))
-    return [
-      ...(missing.length > 0 ? missing : parts).slice(0, VALUES_MAX - 1),
-      { cell: reference, type },
-    ]
+    // The subject's value may not be readable, so it is searched as a text. What is not in it comes first.
+    const isThere = ({ cell }: Value) => Number(subject?.includes(cell ?? 'NULL') ?? false)
+    const whole = { cell: reference, type }
+    const parts = partsOf(whole).toSorted((one, other) => isThere(one) - isThere(other))
+    return [...parts.slice(0, VALUES_MAX - 1), whole]
   })
 }
 
@@ -122,7 +120,10 @@ function partsOf({ cell, type }: Value): readonly Value[] {
 }
 
 function literals({ cell, type }: Value): readonly string[] {
-  return [...simplerTypes(cell, type), { cell, type }].map(literal)
+  const parsed = parseDuckType(type)
+  // A VARIANT or a UNION is sent as its text.
+  const text = isTextual(parsed) ? [{ cell: duckdbTextOf(cell, parsed), type: 'VARCHAR' }] : []
+  return [...text, ...simplerTypes(cell, type), { cell, type }].map(literal)
 }
 
 function literal({ cell, type }: Value): string {

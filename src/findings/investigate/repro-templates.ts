@@ -64,8 +64,8 @@ export async function tryTemplates(
 
 function wayOf({ trial: { evidence }, mismatch }: FoundMismatch, { types }: Profile): string {
   const { how } = differencePattern(evidence, mismatch, types)
-  // A list cannot be read where one of its elements cannot, whichever that is.
-  const way = isUnreadable(how) ? 'unreadable' : how
+  // A nested value is lost or unreadable where one of its parts is, whichever that is.
+  const way = isUnreadable(how) ? 'unreadable' : how.replace(/^.* became NULL$/, 'NULL')
   return [mismatch.mismatch, way, ...errorsAt(evidence, mismatch)].join('\n')
 }
 

@@ -66,7 +66,7 @@ const MISREAD = 'misread by clients'
 
 /** Whether a difference says that clients cannot read the text as the value. */
 export function isUnreadable(how: string): boolean {
-  return how.endsWith('became no value') || how.endsWith(MISREAD)
+  return /became (?:no value|an empty text)$/.test(how) || how.endsWith(MISREAD)
 }
 
 interface NestedType {

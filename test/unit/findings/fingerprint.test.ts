@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import type { DifferencePattern } from '../../../src/findings/identity/difference-pattern.js'
 import {
-  type DifferencePattern,
   type FindingFacts,
   fingerprint,
   signatureLines,

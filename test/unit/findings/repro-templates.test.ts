@@ -119,13 +119,16 @@ test('it is sent as it was where that matters', async () => {
 })
 
 test.each([
-  ['DOUBLE[]', '[nan, 0.5, inf]', 'inf', "SELECT 'inf'::DOUBLE"],
+  ['DOUBLE[]', '[nan, 1, 2, 3, 4, 5, 6, 7, 8, inf]', 'inf', "SELECT 'inf'::DOUBLE"],
   ['MAP(INTEGER, INTEGER)[]', '[{1 => 2}]', '=', "SELECT '{1=2}'::MAP(INTEGER, INTEGER)"],
 ])('a %s that cannot be read is traced to the part that cannot', async (type, cell, bad, part) => {
   const garbles: Answers = ({ sql }) => {
     const [name, text] = literalIn(sql) ?? [type, cell]
     const right = rows([name, text])
-    return [right, text.includes(bad) ? rows([name, `not ${name}: ?`]) : right]
+    return [
+      right,
+      text.includes(bad) ? rows([name, `not ${name}: ${text.replace(bad, '?')}`]) : right,
+    ]
   }
   const { statements } = await simplestOf(planOf(statement('SELECT a FROM t')), garbles)
   expect(statements).toEqual([`simple ${part}`])

@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest'
+import { catalogInvariants } from '../../../oracles/catalog-invariants/catalog-invariants.js'
+import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
+import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
+import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
+import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,
   lyingTarget,
@@ -21,10 +27,15 @@ import { FROM, Recorded } from './recorded.js'
 const two = twoDuckDBs('several')
 
 /** The smallest cases of all that was looked into, and the number of their causes. */
-async function lookedInto(text: string, lie: Lie, honest: Target = two.honest) {
+async function lookedInto(
+  text: string,
+  lie: Lie,
+  honest: Target = two.honest,
+  oracles: readonly Oracle[] = [differential],
+) {
   const sides = { reference: two.reference, subject: lyingTarget(honest, lie), profile: duckdb }
   const options = {
-    ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
+    ...{ settings: two.settings, oracles, known: new KnownDifferences([]) },
     // The clock stands still, so that no reduction ends early.
     ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
     ...{ signal: new AbortController().signal, perturbed: async () => [], grammar: duckdbGrammar },
@@ -170,4 +181,41 @@ SELECT reverse('ab');
 SELECT i FROM range(3) AS r(i) WHERE reverse(i || 'x') = 'x1';`
   const mistaken = mistakenTarget(two.honest, (sql) => sql.replaceAll('reverse(', 'lower('))
   expect((await lookedInto(text, NO_LIE, mistaken)).cases).toHaveLength(1)
+})
+
+const SNAPSHOTS = `
+CREATE SCHEMA "\${schema:lake}";
+CREATE TABLE "\${schema:lake}".ducklake_snapshot (snapshot_id BIGINT PRIMARY KEY);`
+
+test('a smallest case keeps what makes the reference right, also for an oracle that needs no reference', async () => {
+  const commit = 'BEGIN; INSERT INTO "${schema:lake}".ducklake_snapshot VALUES (1); COMMIT;'
+  const keyless = mistakenTarget(two.honest, (sql) => sql.replace('PRIMARY KEY', ''))
+  const text = [SNAPSHOTS, commit, commit].join('\n')
+  const { cases } = await lookedInto(text, () => undefined, keyless, [commitProtocol])
+  expect(cases).toEqual([expect.stringContaining('PRIMARY KEY')])
+})
+
+test('a wrong value is confirmed by itself where its case does not get to it again', async () => {
+  let isBroken = false
+  const breaks: Lie = (sql) => {
+    if (!sql.includes('FROM t')) return undefined
+    const error = { kind: 'error', errorClass: 'io', message: 'gone' } as const
+    const answer = isBroken ? error : undefined
+    isBroken = true
+    return answer
+  }
+  const late = wrongCells('DATE', (cell) => cell.replace('2024', '2025'))
+  const text = "CREATE TABLE t AS SELECT DATE '2024-01-02' AS d; SELECT d FROM t;"
+  const { cases } = await lookedInto(text, together(late, breaks))
+  expect(cases).toEqual(["SELECT '2024-01-02'::DATE"])
+})
+
+test('a sound catalog is not called broken where the query of its check is computed wrongly', async () => {
+  const lake = '"${schema:lake}"'
+  const made = creationText({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
+  const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
+  const subject = mistakenTarget(two.honest, QUERIES['having-ignored'].rewrite)
+  const oracles = [differential, catalogInvariants, state]
+  const { cases } = await lookedInto(text, () => undefined, subject, oracles)
+  expect(cases).toEqual([expect.stringMatching(/^(?!.*ducklake_).*SELECT.* HAVING /s)])
 })
