@@ -4,7 +4,7 @@ import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens } from '../../sql/lexer.js'
 
 /**
- * The first line of an error message, without quoted texts, numbers and the names of the plan. For example,
+ * The first line of an error message, without quoted texts, numbers, addresses and the names of the plan. For example,
  * `Table with name t0 does not exist!` and the same message about t1 have one template.
  */
 export function messageTemplate(message: string, plan: Plan): string {
@@ -13,7 +13,7 @@ export function messageTemplate(message: string, plan: Plan): string {
   return (
     line
       .replaceAll(/"[^"]*"|'[^']*'/g, '_')
-      .replaceAll(/\$\{[^}]*\}/g, '_')
+      .replaceAll(/\$\{[^}]*\}|\b0x[\da-f]{8,}/g, '_')
       // The s of "DuckDB's" is no column s.
       .replaceAll(/(?<!\p{L}')[\p{L}_][\p{L}\p{N}_]*/gu, (word) =>
         names.has(word.toLowerCase()) ? '_' : word,

@@ -63,6 +63,7 @@ test.each([
   ['Table with name t0 does not exist!\nLINE 1: ...', 'Table with name _ does not exist!'],
   ["Could not convert string 'a' to INT32", 'Could not convert string _ to INTn'],
   ['Duplicate key "k: 12" violates primary key', 'Duplicate key _ violates primary key'],
+  ['cannot encode (*big.Int)(0x380dae3d5140)', 'cannot encode (*big.Int)(_)'],
   ["DuckDB's column s", "DuckDB's column _"],
 ])('%j is %j', (message, expected) => {
   const step = {
