@@ -20,6 +20,7 @@ export interface Headlined {
   /** `DATE became oid 25`, `INSERT n n became UPDATE n`. */
   readonly shows?: readonly string[]
   readonly diagnosis?: string
+  readonly reduced?: { readonly minimal: boolean }
 }
 
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
@@ -27,10 +28,16 @@ export function headlineOf(finding: Headlined): string {
   const { mismatch } = finding
   const words = WORDS[mismatch.mismatch]?.(finding) ?? mismatch.summary
   const driver = stepOf(finding)?.driver
-  const said = [driver && `${driver} is affected`, finding.diagnosis, words]
+  const said = [driver && `${driver} is affected`, sessionsOf(finding), finding.diagnosis, words]
     .filter(Boolean)
     .join(': ')
   return clip(visible(said.replaceAll(/\s+/g, ' ')), HEADLINE_LENGTH_MAX)
+}
+
+/** A smallest case has a second session only if the fault needs it, and the last statement alone would mislead. */
+function sessionsOf({ steps = [], reduced }: Headlined): string | undefined {
+  const { size } = new Set(steps.map(({ session }) => session))
+  return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
 }
 
 type Words = (finding: Headlined) => string | undefined

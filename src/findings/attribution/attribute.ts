@@ -50,8 +50,8 @@ export async function attribute(
   })
   if (mismatch !== 'value' && mismatch !== 'type' && rightAsText(votes))
     return { ...decided, diagnosis: UNSENT }
-  const kind = !accused.isFlaky && (await statementWithoutEffect(accused, sides, voting.settings))
-  return kind ? { ...decided, diagnosis: `an earlier ${kind} has no effect` } : decided
+  if (accused.isFlaky) return decided
+  return { ...decided, diagnosis: await statementWithoutEffect(accused, sides, voting.settings) }
 }
 
 interface Ballot extends Pick<AttributionRun, 'voter' | 'about'> {

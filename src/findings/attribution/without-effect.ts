@@ -13,7 +13,7 @@ const TRIED_MAX = 5
 const OF_ROWS = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
 
 /**
- * The kind of an earlier statement that has had no effect on the subject, such as SET or ROLLBACK: without it, the reference
+ * Says which earlier statement has had no effect on the subject, such as SET or ROLLBACK: without it, the reference
  * answers as the subject did. Such a fault looks different in every statement that shows it.
  */
 export async function statementWithoutEffect(
@@ -40,7 +40,15 @@ export async function statementWithoutEffect(
     if (!answer) return undefined
     const records = evidence.reference.records.with(stepIndex, answer)
     const asIf = { ...evidence, reference: { ...evidence.reference, records } }
-    if (oracle.judge(asIf, profile).kind === 'agree') return statementKind(step.statement.sql)
+    if (oracle.judge(asIf, profile).kind !== 'agree') continue
+    const kind = statementKind(step.statement.sql)
+    const isSecond = acting.some(
+      (one) =>
+        one.at < at &&
+        one.step.statement.sql === step.statement.sql &&
+        one.step.session === step.session,
+    )
+    return `${isSecond ? 'a second' : 'an earlier'} ${kind} has no effect`
   }
   return undefined
 }

@@ -22,7 +22,7 @@ import {
 import { embedOracleQuery, stillAsks } from './embed-oracle-query.js'
 import { type Finding, findingOf } from './finding.js'
 import { concludeRun } from './investigate-run.js'
-import { type TemplateSearchResult, tryTemplates } from './repro-templates.js'
+import { tryTemplates } from './repro-templates.js'
 import {
   type ConfirmedReduction,
   type ShrinkOptions,
@@ -101,12 +101,11 @@ export async function investigate(
   tell('looking for it in simpler cases')
   const startedMs = all.nowMs()
   const seen = { original: upToHere, signature, first, deadlineMs: startedMs + all.reduceBudgetMs }
-  const { shown, executions } = await simplestOf(found, first, sides, all)
-  const easy = shown && (await fromSimplest({ ...seen, shown, executions }, sides, all))
+  const easy = await inSimplest(found, seen, { sides, all })
   const small = easy ?? (await smaller(seen, sides, investigation))
   const shrunk = small && isAskedLast ? await askedAtEnd(small, found.oracle, sides, all) : small
   const reduceMs = all.nowMs() - startedMs
-  const start = easy ? (shown ?? found) : found
+  const start = { ...found, oracle: easy?.oracle ?? found.oracle }
   return conclude(start, { ...seen, original, shrunk, reduceMs, sides }, investigation)
 }
 
@@ -143,36 +142,21 @@ export function withShortTimeout(
  * Looks for a finding in very simple cases first. An oracle's query has no simpler form, and neither has what comes and goes, unless it is
  * a wrong value: other faults of its case may have kept the further runs from getting to it.
  */
-async function simplestOf(
+async function inSimplest(
   found: FoundMismatch,
-  first: ReproductionCounts,
-  sides: Sides,
-  { reduceBudgetMs, oracles, settings, nowMs, signal }: Investigation,
-): Promise<TemplateSearchResult> {
-  const maybe = first.seen === first.of || found.mismatch.mismatch === 'value'
-  if (!maybe || reduceBudgetMs === 0 || stillAsks(found.trial.evidence.plan))
-    return { shown: undefined, executions: 0 }
-  const run = (plan: Plan): Promise<Trial> => tryPlan(plan, sides, oracles, settings)
-  // Half of the time is kept for the reduction, so that an interrupted one makes progress when it is continued.
-  const deadlineMs = nowMs() + reduceBudgetMs / 2
-  return tryTemplates(found, sides.profile, {
-    run,
-    shouldStop: () => signal.aborted || nowMs() > deadlineMs,
+  { original, first, deadlineMs }: Seen,
+  { sides, all }: { readonly sides: Sides; readonly all: Investigation },
+): Promise<(ConfirmedReduction & Pick<FoundMismatch, 'oracle'>) | undefined> {
+  const isSure = first.seen === first.of
+  if (all.reduceBudgetMs === 0 || stillAsks(original.plan)) return undefined
+  if (!isSure && found.mismatch.mismatch !== 'value') return undefined
+  const { shown, executions } = await tryTemplates(found, sides.profile, {
+    run: (plan) => tryPlan(plan, sides, all.oracles, all.settings),
+    // Half of the time is kept for the reduction, so that an interrupted one makes progress when it is continued.
+    shouldStop: () => all.signal.aborted || all.nowMs() > deadlineMs - all.reduceBudgetMs / 2,
   })
-}
-
-/** Continues with the simplest case, which another oracle may have reported. */
-async function fromSimplest(
-  {
-    original,
-    first,
-    deadlineMs,
-    shown,
-    executions,
-  }: Seen & { readonly shown: FoundMismatch; readonly executions: number },
-  sides: Sides,
-  all: Investigation,
-): Promise<ConfirmedReduction | undefined> {
+  if (!shown) return undefined
+  // Another oracle may have reported the simplest case.
   const { oracle, mismatch, trial } = shown
   const { plan } = trial.evidence
   // Nothing is smaller than one plain query, and each time that it is not answered costs a time limit.
@@ -180,20 +164,19 @@ async function fromSimplest(
     const counts = { executions, recalled: 0, runs: executions }
     const reduction = { ...counts, case: { ...original, plan }, minimal: true, mattered: [] }
     const tiers = { reference: 0, subject: executions }
-    return { reduction, tiers, runs: first, shown: { trial, mismatch } }
+    return { reduction, tiers, runs: first, shown, oracle }
   }
   const oracles = all.oracles.slice(0, all.oracles.indexOf(oracle) + 1)
   const signature = signatureOf(shown, sides.profile)
-  const runs =
-    first.seen === first.of
-      ? { ...first, last: { trial, mismatch } }
-      : await confirmUndisturbed(plan, signature, sides, { ...all, oracles })
+  const runs = isSure
+    ? { ...first, last: shown }
+    : await confirmUndisturbed(plan, signature, sides, { ...all, oracles })
   if (runs.seen < runs.of) return undefined
   const seen = { original: { ...original, plan }, signature, first: runs, deadlineMs }
   const shrunk = await smaller(seen, sides, { ...all, oracles })
   if (!shrunk) return undefined
-  const { reduction } = shrunk
-  return { ...shrunk, reduction: { ...reduction, executions: reduction.executions + executions } }
+  const reduction = { ...shrunk.reduction, executions: shrunk.reduction.executions + executions }
+  return { ...shrunk, reduction, oracle }
 }
 
 interface Seen {

@@ -10,6 +10,7 @@ import { isUnreadable } from '../../values/compare/value-difference.js'
 import { differencePattern } from '../identity/difference-pattern.js'
 import { messageTemplate } from '../identity/message-template.js'
 import type { FoundMismatch } from '../identity/signature.js'
+import { isUnanswered } from '../unanswered.js'
 import { literalQueries } from './literal-repro.js'
 
 /**
@@ -100,6 +101,9 @@ function simplestPlans(
   const queries = literalQueries(trial.evidence, mismatch, types)
   const ways = sent.delivery === 'simple' ? [sent] : [PLAINLY, sent]
   const literals = ways.flatMap((way) => queries.map((sql) => alone({ ...way, sql })))
+  // What is never answered is not reduced any further, and an endpoint may have no extended protocol at all.
+  if (isUnanswered(mismatch) && sent.delivery !== 'simple' && sent.delivery !== 'copy')
+    literals.unshift(alone({ sql: 'SELECT 1', params: [], delivery: 'extended' }))
   if (statementKind(step.statement.sql) !== 'SELECT') return literals
   if (mismatch.mismatch === 'value') return literals
   const plain = PLAIN_QUERIES.map((sql): Statement => ({ ...sent, sql }))

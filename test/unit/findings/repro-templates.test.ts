@@ -134,6 +134,15 @@ test.each([
   expect(statements).toEqual([`simple ${part}`])
 })
 
+test('an endpoint without the extended protocol is not said to fail at binary values', async () => {
+  const closes: Answers = ({ delivery }) => {
+    const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
+    return [rows(['INTEGER', '1']), delivery === 'simple' ? rows(['INTEGER', '1']) : lost]
+  }
+  const plan = planOf(statement('SELECT a FROM t', IN_BINARY))
+  expect((await simplestOf(plan, closes)).statements).toEqual(['extended SELECT 1'])
+})
+
 test('another difference is not taken for the same', async () => {
   const rounds: Answers = ({ sql }) => {
     const literal = literalIn(sql)

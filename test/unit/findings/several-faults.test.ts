@@ -6,13 +6,15 @@ import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
+import { statementWithoutEffect } from '../../../src/findings/attribution/without-effect.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
+import type { StepRecord } from '../../../src/model/history.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
 import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { tryPlan } from '../../../src/trial/trial.js'
+import { judged, mismatchOf, tryPlan } from '../../../src/trial/trial.js'
 import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,
@@ -137,6 +139,24 @@ SELECT * FROM (VALUES (1), (NULL)) AS v(i) ORDER BY i;`
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
   const { causes, diagnoses } = await lookedInto(text, NO_LIE, deaf)
   expect([causes, diagnoses]).toEqual([1, Array(2).fill('an earlier SET has no effect')])
+})
+
+test('a BEGIN that is only ignored inside of a transaction is called the second one', async () => {
+  let begun = 0
+  const subject = mistakenTarget(two.honest, (sql) =>
+    sql === 'BEGIN' && ++begun > 1 ? 'RESET VARIABLE other' : sql,
+  )
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const { plan } = parseCase('BEGIN; BEGIN; SELECT 0;', 'a.sql')
+  const { evidence } = await tryPlan(plan, sides, [differential], two.settings)
+  // As it is judged once the answer to the second BEGIN is known to differ.
+  const records = evidence.subject.records.with(1, evidence.reference.records[1] as StepRecord)
+  const masked = { ...evidence, subject: { ...evidence.subject, records } }
+  const trial = judged(masked, sides, [differential])
+  const found = mismatchOf(trial)
+  expect(found && (await statementWithoutEffect({ trial, ...found }, sides, two.settings))).toBe(
+    'a second BEGIN has no effect',
+  )
 })
 
 test('a wrong answer behind a setting that is followed is not blamed on the setting', async () => {

@@ -83,3 +83,15 @@ test('bytes that only look like a message are not reported as that message', () 
     "drivers cannot read the answer to SELECT '-inf'::DATE with the delivery extended: a message of type '2' cannot have the length 9",
   )
 })
+
+test('a smallest case that needs two sessions says so, and one that was not reduced does not', () => {
+  const sides = { reference: '', subject: '' }
+  const steps = [
+    { ...sides, session: 'a', text: 'USE m' },
+    { ...sides, session: 'b', text: 'SELECT 0 FROM t' },
+  ]
+  const said = (minimal: boolean) =>
+    headline({ mismatch: 'crash', stepIndex: 1 }, {}, { steps, reduced: { minimal } })
+  expect(said(true)).toBe(`with 2 sessions: ${said(false)}`)
+  expect(said(false)).toBe('the connection is closed at SELECT 0 FROM t after USE m')
+})
