@@ -120,7 +120,7 @@ export class Causes {
     const type = wrongTypeOf(key)
     // Another way to send a type has code of its own.
     const sent = isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`
-    const computed = finding.reduction?.minimal && computedOf(key, features)
+    const computed = finding.reduction?.minimal && computedOf(key, needs)
     const same = [
       finding.id,
       ...symptomsOf(key),
@@ -217,7 +217,7 @@ function featuresOf(finding: FoundCase, fromStep = 0): Features {
   return new Set([...tellingIn(all).filter((one) => !one.startsWith('type:')), UNREDUCED])
 }
 
-/** What comes and goes or needs several clients is not reduced, and shows in another statement each time. */
+/** What comes and goes or needs several clients hardly becomes small, and shows in another statement each time. */
 function isFleeting({ reduction, status, case: { plan } }: FoundCase): boolean {
-  return !reduction && (status === 'flaky' || plan.clients !== undefined)
+  return !reduction?.minimal && (status === 'flaky' || plan.clients !== undefined)
 }

@@ -2,7 +2,6 @@ import { gravityOf } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { splitStatements } from '../sql/split.js'
 import { UNSENT } from './attribution/votes.js'
-import { tellingIn } from './identity/case-features.js'
 import {
   constantFault,
   type DifferenceKey,
@@ -63,7 +62,7 @@ export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
  * wrong with `>` needs it in a CHECK, in a DELETE and in a query, and nothing else is in all of them.
  */
 export function computedOf(key: DifferenceKey, features: ReadonlySet<string>): Look {
-  const computed = tellingIn(features).filter((one) => /^(?:function|operator):/.test(one))
+  const computed = [...features].filter((one) => /^(?:function|operator):/.test(one))
   const isOfResult = key.kind === 'type' || familyOf(key) === 'family: contents'
   return isOfResult && computed.length > 0 && `computed: ${computed.toSorted().join(' ')}`
 }

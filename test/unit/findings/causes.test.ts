@@ -257,3 +257,15 @@ test('a commit that is lost without a fault explains one that is lost after a ki
   expect(causesOf(plain, other)).toEqual([0, 0])
   expect(causesOf(other, plain)).toEqual([0, 1])
 })
+
+test('wrong rows that come and go are one cause, whatever is left of their cases', () => {
+  const causes = new Causes()
+  const ids = ['SELECT max(1);', 'SELECT 1 UNION SELECT 2;'].map((text, at) => {
+    const { key } = hang(text, 'INTEGER')
+    const how = { ...key, kind: 'value', shows: `INTEGER: another ${at}` } as const
+    const reduction = at === 0 ? { minimal: false } : undefined
+    const small = parseCase(text, 'a.sql')
+    return causes.add({ id: `${at}`, status: 'flaky', case: small, reduction }, how, how)
+  })
+  expect(ids).toEqual(['0', '0'])
+})
