@@ -80,13 +80,13 @@ export class Causes {
   add(finding: FoundCase, first: DifferenceKey, smallest: DifferenceKey): string {
     const { plan } = finding.case
     const id = this.causeOf(finding, smallest)
-    const alike = mannerOf(first) || symptomOf(first)
+    const alike = (first.kind === 'value' && mannerOf(first)) || symptomOf(first)
     this.explain(id, [
       finding.id,
       formOf(first),
       formOf(smallest),
       first.kind !== 'value' && mannerOf(first),
-      isOfAnyStatement(smallest) && symptomOf(smallest),
+      (isOfAnyStatement(smallest) || smallest.kind === 'invariant') && symptomOf(smallest),
       !smallest.uses?.length && alwaysOf(smallest),
       // One that has two faults in it must not join them.
       ...(id === finding.id ? faultsOf(plan, smallest, finding.attribution?.diagnosis) : []),

@@ -48,7 +48,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { summary } = finding.mismatch
     // A value that is only selected says more than its statement.
     const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
-      ? wayOf(finding)
+      ? withDelivery(finding)
       : atStatement(finding)
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}`
@@ -61,7 +61,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
     if (text === undefined) return `a wrong value of type ${types} (${how})${where}: ${summary}`
-    return `clients misread values of type ${types}${wayOf(finding)}: ${right} is sent as ${text}${reads ?? ''}`
+    return `clients misread values of type ${types}${withDelivery(finding)}: ${right} is sent as ${text}${reads ?? ''}`
   },
   'row-count': (finding) =>
     `the number of rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
@@ -163,7 +163,7 @@ function during(finding: Headlined): string {
   return atStatement(finding)
 }
 
-function wayOf(finding: Headlined): string {
+function withDelivery(finding: Headlined): string {
   const { delivery } = stepOf(finding) ?? {}
   return delivery === undefined ? '' : ` with the delivery ${delivery}`
 }
@@ -179,7 +179,7 @@ function atStatement(finding: Headlined): string {
       ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}`
       : ''
   const shown = text || (stepOf(finding)?.driver && 'an empty statement')
-  return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${wayOf(finding)}${after}` : ''
+  return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${withDelivery(finding)}${after}` : ''
 }
 
 /** The types that the finding is about, where other findings have the same cause. */

@@ -91,6 +91,21 @@ test('another type that is never answered is new beside a baseline, and else has
   expect(causes.explaining(other)).toBe('GE-1')
 })
 
+test('beside a baseline, a broken invariant explains the same in any case, and a lost commit does not', () => {
+  const isExplained = (kind: 'invariant' | 'lost-commit') => {
+    const [first, other] = ['SELECT a', 'SELECT max(b) FROM t'].map((sql) => {
+      const seen = hang(sql, 'INTEGER')
+      return { ...seen, key: { ...seen.key, kind, shows: kind } }
+    }) as [CaseDifference, CaseDifference]
+    const causes = new Causes()
+    const small = { header: {}, plan: first.evidence.plan }
+    causes.add({ id: 'GE-1', status: 'confirmed', case: small }, first.key, first.key)
+    return [true, false].map((isNarrow) => causes.explaining(other, isNarrow) !== undefined)
+  }
+  expect(isExplained('invariant')).toEqual([true, true])
+  expect(isExplained('lost-commit')).toEqual([false, true])
+})
+
 /** The cause of each of these findings, which are added in turn: the text of its case, and how it differs. */
 function causesOf(
   ...all: readonly (readonly [string, Partial<DifferenceKey>, minimal?: boolean])[]
