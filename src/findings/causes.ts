@@ -88,7 +88,7 @@ export class Causes {
       first.kind !== 'value' && mannerOf(first),
       (isOfAnyStatement(smallest) || smallest.kind === 'invariant') && symptomOf(smallest),
       !smallest.uses?.length && alwaysOf(smallest),
-      // One that has two faults in it must not join them.
+      // A later finding may show a second fault as well, which must not be counted under this cause.
       ...(id === finding.id ? faultsOf(plan, smallest, finding.attribution?.diagnosis) : []),
       !isUnsent(plan, smallest) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
@@ -118,7 +118,7 @@ export class Causes {
     // Where the statement does not matter, what it has in common with an earlier one does not either.
     const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
     const type = wrongTypeOf(key)
-    // Another way to send a type has code of its own.
+    // A server has separate code for each delivery of a type, so each may have its own fault.
     const sent = isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`
     const computed = finding.reduction?.minimal && computedOf(key, needs)
     const same = [
@@ -217,7 +217,7 @@ function featuresOf(finding: FoundCase, fromStep = 0): Features {
   return new Set([...tellingIn(all).filter((one) => !one.startsWith('type:')), UNREDUCED])
 }
 
-/** What comes and goes or needs several clients hardly becomes small, and shows in another statement each time. */
+/** A flaky or concurrent case is seldom reduced to its end, and its mismatch is in another statement each time. */
 function isFleeting({ reduction, status, case: { plan } }: FoundCase): boolean {
   return !reduction?.minimal && (status === 'flaky' || plan.clients !== undefined)
 }

@@ -102,8 +102,8 @@ function specialValueOf(plan: Plan, key: DifferenceKey): Look {
 
 /**
  * How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. A row with one wrong
- * length is unreadable in whichever way its other bytes make it, and NoData is the description of a statement without rows. What
- * an oracle says of a whole case has no statement to tell it from the next.
+ * length is unreadable in whichever way its other bytes make it, and NoData is the description of a statement without rows. A
+ * broken invariant or a lost commit belongs to no statement, so its text is all that can be compared.
  */
 export function mannerOf({ kind, shows }: DifferenceKey): Look {
   if (/^(?:invariant|\w+-commit|stale-read)$/.test(kind)) return `manner: ${shows}`

@@ -24,7 +24,7 @@ export function questionIn(sql: string): Question | undefined {
   return oracle !== undefined && rule !== undefined ? { oracle, rule } : undefined
 }
 
-/** The statement of a question, which any oracle judges again. */
+/** Removes the comments of `questionText`, so that the statement is compared like any other. */
 export function withoutHeader(sql: string): string {
   return questionIn(sql) ? sql.replace(/^(?:--.*\n)+/, '') : sql
 }

@@ -46,7 +46,7 @@ test.each(BURST_MUTANTS)('bursts of writes show $name', async ({ name }) => {
   expect(shown).toContain(SHOWN_AS[name])
 })
 
-test('what a client meets alone is told from what needs others, by the beginning of a long burst', async () => {
+test('a short replay in turn shows the fault of one client, and none that needs several', async () => {
   const settings = { ...INVESTIGATION.settings, programs }
   const stepsAlone = async (mutant: MutantName, burst: Plan) => {
     const on = await sides.with(mutant)

@@ -32,7 +32,7 @@ export interface MismatchSignature {
   readonly pattern: string
   /** How often statements of each kind fail on the reference. In a smaller case no more of them may fail. */
   readonly failures: ReadonlyMap<string, number>
-  /** Set where the oracle judges the subject alone, and does not say the same of the reference. In a smaller case it must not. */
+  /** Whether the oracle finds the same mismatch in the reference's answers. Set only where it does not in the original case. */
   readonly blamesReference?: (plan: Plan, reference: History) => boolean
   /** The types of the subject's profile, by which its values are read. */
   readonly types: Profile['types']

@@ -139,8 +139,8 @@ export function withShortTimeout(
 }
 
 /**
- * Looks for a finding in very simple cases first. An oracle's query has no simpler form, and neither has what comes and goes, unless it is
- * a wrong value: other faults of its case may have kept the further runs from getting to it.
+ * Looks for a finding in very simple cases first. This is skipped for an oracle's query, and for a flaky mismatch other than a wrong
+ * value. A wrong value may only seem flaky, because another fault ends its case before it.
  */
 async function inSimplest(
   found: FoundMismatch,

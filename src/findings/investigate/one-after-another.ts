@@ -6,7 +6,7 @@ import { mismatchesOf, type Sides, type Trial, tryPlan } from '../../trial/trial
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from './investigate.js'
 
-/** A fault that needs no other client shows within so many statements. Thousands take minutes, and cannot be reduced in time. */
+/** About the most statements that are replayed. Thousands take minutes, and such a case cannot be reduced in time. */
 const STATEMENTS_MAX = 500
 
 /**
