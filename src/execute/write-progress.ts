@@ -14,7 +14,7 @@ const DONE: Outcome = { kind: 'done', affected: undefined }
 /** How long a cluster may take to elect a leader and to let clients write again. */
 const WRITES_WITHIN_MS = 120_000
 
-/** After this number of answers for each client without one acknowledged write, the endpoint takes none. A commit to a lake has fifty. */
+/** After this number of answers for each client since the last acknowledged write, the endpoint takes none. A commit to a lake has fifty. */
 const ANSWERS_IN_VAIN_MAX = 200
 
 /** Counts the writes of clients that run at once, for those that wait for them. */
@@ -25,7 +25,8 @@ export class WriteProgress {
   private readonly decisive = new DecisiveStatements()
   private readonly waiting = new Set<Waiting>()
   private answers = 0
-  private hasWritten = false
+  /** Whether somebody has got all the writes that it waited for. After that a pause may be an election. */
+  private isWriting = false
 
   constructor(private clients: number) {}
 
@@ -59,9 +60,9 @@ export class WriteProgress {
     this.decisive.answered(session, statement, reply)
     this.answers += 1
     if (this.writing.delete(session) && reply.outcomes.every(isSuccess)) {
-      this.hasWritten = true
+      this.answers = 0
       this.count('acknowledged')
-    } else if (!this.hasWritten && this.answers > ANSWERS_IN_VAIN_MAX * this.clients)
+    } else if (!this.isWriting && this.answers > ANSWERS_IN_VAIN_MAX * this.clients)
       for (const { end } of this.waiting) end(failure('the endpoint acknowledges no write'))
   }
 
@@ -74,7 +75,9 @@ export class WriteProgress {
     for (const one of this.waiting) {
       if (one.writes !== writes) continue
       one.left -= 1
-      if (one.left === 0) one.end(DONE)
+      if (one.left > 0) continue
+      this.isWriting ||= writes === 'acknowledged'
+      one.end(DONE)
     }
   }
 
