@@ -53,6 +53,8 @@ export interface NestedSyntax {
   readonly arrow: string
   /** Whether a struct without names is written as `(1, x)`. */
   readonly hasTuples: boolean
+  /** What may stand around a delimiter, where the syntax does not fix that. */
+  readonly spaces?: RegExp
 }
 
 const CANONICAL: NestedSyntax = {
@@ -117,6 +119,13 @@ class NestedReader extends TextScanner {
       default:
         return undefined
     }
+  }
+
+  protected override skips(delimiter: string): boolean {
+    const { spaces } = this.syntax
+    if (!spaces) return super.skips(delimiter)
+    this.takes(spaces)
+    return super.skips(delimiter.trim()) && this.takes(spaces) !== undefined
   }
 
   private element(type: DuckType, inside: ElementContainer): string | undefined {

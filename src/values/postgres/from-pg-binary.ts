@@ -8,7 +8,7 @@ import {
 } from '../../types/sql-types.js'
 import { rawText } from '../canonical.js'
 import { geometryText } from '../duckdb/wkt.js'
-import { arrayText, textReader } from './from-pg-text.js'
+import { arrayText, jsonReader, textReader } from './from-pg-text.js'
 import { readBinaryArray } from './pg-binary-array.js'
 import { BINARY, hasSameForm } from './pg-binary-scalars.js'
 import { readDuckBlob, type TextReader } from './scalar-readers.js'
@@ -58,6 +58,7 @@ function scalarReader(type: DuckType, kind: PgKind): TextReader {
 
 /** A BLOB in a text column is written in DuckDB's way: `\x61b` is not valid in PostgreSQL's. */
 export function textReaderFor(type: DuckType, kind: PgKind | undefined): TextReader {
+  if (kind === 'json' || kind === 'jsonb') return jsonReader(type)
   return kind === 'text' && type.name === 'BLOB' ? readDuckBlob : textReader(type)
 }
 

@@ -113,6 +113,31 @@ const DUCKDB: NestedSyntax = {
   hasTuples: true,
 }
 
+/** `[1,null]`, `{"a": 1}` for a struct and for a map, whose keys are always in quotes. */
+const AS_JSON: NestedSyntax = {
+  null: /null(?=[\s,\]}])/y,
+  bare: /[^\s,[\]{}:"]+/y,
+  quote: '"',
+  unquoted: JSON.parse,
+  arrow: ':',
+  hasTuples: false,
+  spaces: /\s*/y,
+}
+
+/** For a column that is described as json: a list, struct or map may come as JSON there. */
+export function jsonReader(type: DuckType): TextReader {
+  const read = textReader(type)
+  if (isTextual(type)) return read
+  return (text) => {
+    try {
+      return foldNested(text, type, AS_JSON, { ...CANONICAL_FOLD, leaf: readInside }) ?? read(text)
+    } catch (error) {
+      if (error instanceof SyntaxError) return read(text)
+      throw error
+    }
+  }
+}
+
 /** Converts DuckDB's nested text to canonical text, and scalars with `readScalar`; undefined for other texts. */
 export function decodeNestedText(
   text: string,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { quoteString } from '../../../src/sql/identifiers.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
 import { project } from '../../../src/values/compare/projection.js'
-import { columnReader } from '../../../src/values/postgres/column-reader.js'
+import { cellDecoder, columnReader } from '../../../src/values/postgres/column-reader.js'
 import { oddText, SCALARS } from './expressions.js'
 import { useReference } from './reference.js'
 
@@ -61,3 +61,30 @@ test.each(Object.entries(EXPRESSIONS))(
     )
   },
 )
+
+test.each(['VARCHAR[]', 'BLOB[]', 'STRUCT', 'MAP'])(
+  '%s: the JSON that DuckDB makes of a value is that value in a json column',
+  async (name) => {
+    const values = fc.sample(EXPRESSIONS[name] as fc.Arbitrary<string>, { numRuns: 100, seed: 1 })
+    const list = values.map((value) => `(${value})`).join(', ')
+    const { columns, rows } = await reference.select(
+      `SELECT v, to_json(v), json_pretty(to_json(v)) FROM (VALUES ${list}) AS t(v)`,
+    )
+    const type = columns[0]?.type
+    if (type?.kind !== 'duckdb') throw new Error('a reference has DuckDB types')
+    const read = cellDecoder(parseDuckType(type.name), { kind: 'pg', oid: 114, modifier: -1 })
+    for (const [value, ...texts] of rows)
+      expect(texts.map((text) => read(text ?? ''))).toEqual([value, value])
+  },
+)
+
+test.each([
+  [114, '{"a":[1,null]}', '{"a": [1, NULL]}'],
+  [114, '{"a":["x"]}', 'not STRUCT("a" INTEGER[]): {"a":["x"]}'],
+  [114, '{"\\q":[]}', 'not STRUCT("a" INTEGER[]): {"\\q":[]}'],
+  [114, "{'a': [1]}", `not STRUCT("a" INTEGER[]) (JSON.parse refuses it): {'a': [1]}`],
+  [25, '{"a":[1]}', 'not STRUCT("a" INTEGER[]): {"a":[1]}'],
+])('a struct with the OID %i and the text %s is read as %s', (oid, text, read) => {
+  const type = parseDuckType('STRUCT("a" INTEGER[])')
+  expect(columnReader(type, { kind: 'pg', oid, modifier: -1 })(text)).toBe(read)
+})
