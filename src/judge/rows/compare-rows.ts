@@ -131,7 +131,7 @@ function readAs(oid: number): string {
 /** An endpoint may send another format than it says or was asked for. Wrong values in that format come first. */
 function compareInSentFormat(reference: Rows, subject: Rows, rules: RowRules) {
   const compared = compareContents(reference, subject, rules)
-  const sent = compared.difference ? inSentFormats(subject, reference.columns) : subject
+  const sent = compared.difference ? inSentFormats(subject, reference) : subject
   const again = sent === subject ? compared : compareContents(reference, sent, rules)
   return again.difference ? again : { ...again, difference: wrongFormat(subject, sent) }
 }
@@ -140,8 +140,9 @@ function wrongFormat(subject: Rows, sent: Rows): Difference | undefined {
   for (const [index, { type }] of subject.columns.entries()) {
     const came = sent.columns[index]?.type
     if (type.kind !== 'pg' || came?.kind !== 'pg') continue
-    if (type.isUnasked) return difference('protocol', BINARY_UNASKED, ['text', 'binary'])
     const [said = 'text', really = 'text'] = [type.format, came.format]
+    if (type.isUnasked && really === 'binary')
+      return difference('protocol', BINARY_UNASKED, ['text', 'binary'])
     if (said === really) continue
     const summary = `results are described as ${said} and come as ${really}`
     return difference('protocol', summary, [said, really])

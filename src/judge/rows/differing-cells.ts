@@ -15,7 +15,7 @@ export function differingCells(
   if (reference?.kind !== 'rows' || subject?.kind !== 'rows') return []
   if (reference.columns.length !== subject.columns.length) return []
   // Beside a wrong value, a column that only came in the wrong format is not the one that is meant.
-  const sent = inSentFormats(subject, reference.columns)
+  const sent = inSentFormats(subject, reference)
   const wrong = sent === subject ? [] : firstCells(reference, sent, types)
   return wrong.length > 0 ? wrong : firstCells(reference, subject, types)
 }

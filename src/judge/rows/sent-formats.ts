@@ -1,14 +1,15 @@
-import type { Column, DeclaredType, Rows } from '../../model/outcome.js'
+import type { Cell, DeclaredType, Rows } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { cellDecoder } from '../../values/postgres/column-reader.js'
 
-/** A format counts as wrong only where a cell is no value of its type in it, and all cells are in the other one. */
-export function inSentFormats(subject: Rows, reference: readonly Column[]): Rows {
+/** A format counts as wrong only where all cells of a column can be read in the other one, or are right in it, and not in this. */
+export function inSentFormats(subject: Rows, reference: Rows): Rows {
   const columns = subject.columns.map((column, at) => {
-    const type = reference[at]?.type
+    const type = reference.columns[at]?.type
     if (type?.kind !== 'duckdb' || column.type.kind !== 'pg' || column.type.oid === 0) return column
-    const cells = subject.rows.map((row) => row[at] ?? null)
-    return { ...column, type: sentType(parseDuckType(type.name), column.type, cells) }
+    const cells = subject.rows.flatMap((row) => row[at] ?? [])
+    const right = new Set(reference.rows.map((row) => row[at] ?? null))
+    return { ...column, type: sentType(parseDuckType(type.name), column.type, { cells, right }) }
   })
   const isRight = columns.every(({ type }, at) => type === subject.columns[at]?.type)
   return isRight ? subject : { ...subject, columns }
@@ -17,12 +18,15 @@ export function inSentFormats(subject: Rows, reference: readonly Column[]): Rows
 function sentType(
   type: DuckType,
   told: Extract<DeclaredType, { kind: 'pg' }>,
-  cells: readonly (string | null)[],
+  { cells, right }: { readonly cells: readonly string[]; readonly right: ReadonlySet<Cell> },
 ): DeclaredType {
   const other = { ...told, format: told.format === 'binary' ? undefined : ('binary' as const) }
-  const areValuesOf = (from: typeof told) => {
+  // Any four digits are an INTEGER in binary, too, so being readable is not enough.
+  const fitOf = (from: typeof told) => {
     const read = cellDecoder(type, from)
-    return cells.every((cell) => cell === null || read(cell) !== undefined)
+    if (cells.some((cell) => read(cell) === undefined)) return 0
+    return cells.every((cell) => right.has(read(cell) ?? '')) ? 2 : 1
   }
-  return !areValuesOf(told) && areValuesOf(other) ? other : told
+  const fit = fitOf(told)
+  return fit < 2 && fitOf(other) > fit ? other : told
 }

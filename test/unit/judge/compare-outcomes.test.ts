@@ -273,6 +273,16 @@ test.each<[string, subject: Outcome, summary: string | undefined]>([
     'results are described as binary and come as text',
   ],
   [
+    'text that was asked for and is described as binary',
+    sent(701, UNASKED, '1.5', null),
+    'results are described as binary and come as text',
+  ],
+  [
+    'text whose eight bytes are another number in binary',
+    sent(701, BINARY, '1.500000', null),
+    'results are described as binary and come as text',
+  ],
+  [
     'a wrong value, which comes first',
     sent(701, UNASKED, '\x3f\xf0\0\0\0\0\0\0', null),
     '(1.5) became (1)',
