@@ -60,8 +60,13 @@ const WORDS: Readonly<Record<string, Words>> = {
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
-    if (text === undefined) return `a wrong value of type ${types} (${how})${where}: ${summary}`
-    return `clients misread values of type ${types}${withDelivery(finding)}: ${right} is sent as ${text}${reads ?? ''}`
+    // The statement comes last, so that a long headline loses its end and not the values.
+    if (text === undefined) return `a wrong value of type ${types} (${how}): ${summary}${where}`
+    const sent = `${right} is sent as ${text}${withDelivery(finding)}`
+    // Only where a client was seen to misread such a text is that claimed.
+    return reads === undefined
+      ? `values of type ${types} are not written as PostgreSQL or DuckDB writes them: ${sent}`
+      : `clients misread values of type ${types}: ${sent}${reads}`
   },
   'row-count': (finding) =>
     `the number of rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
@@ -175,10 +180,10 @@ function atStatement(finding: Headlined): string {
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text)
   const before = isPlain && steps[(mismatch.stepIndex ?? 0) - 1]?.text
   const after =
-    before && statementKind(before) !== 'SELECT'
+    before && !before.startsWith('--') && statementKind(before) !== 'SELECT'
       ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}`
       : ''
-  const shown = text || (stepOf(finding)?.driver && 'an empty statement')
+  const shown = text || (stepOf(finding) && 'an empty statement')
   return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${withDelivery(finding)}${after}` : ''
 }
 

@@ -95,3 +95,28 @@ test('a smallest case that needs two sessions says so, and one that was not redu
   expect(said(true)).toBe(`with 2 sessions: ${said(false)}`)
   expect(said(false)).toBe('the connection is closed at SELECT 0 FROM t after USE m')
 })
+
+test('a text that no client is known to misread is only called unusual', () => {
+  const summary = '(0.00) became (not DECIMAL(4,2): 0E-2)'
+  const sighting = { types: ['DECIMAL(4,2)'], shows: 'DECIMAL: a value became no value' }
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
+    'values of type DECIMAL are not written as PostgreSQL or DuckDB writes them: 0.00 is sent as 0E-2',
+  )
+})
+
+test('a wrong value stands before its statement, which may be cut', () => {
+  const sighting = { skeleton: 'SELECT a', types: [], shows: 'INTEGER: another number' }
+  const mismatch = { mismatch: 'value', summary: '(1) became (2)' }
+  expect(headline(mismatch, { text: 'SELECT abs(1)' }, { sighting })).toBe(
+    'a wrong value of type INTEGER (another number): (1) became (2) at SELECT abs(1)',
+  )
+})
+
+test('an empty statement is named without a driver, and the opening of a session is no statement', () => {
+  expect(headline({ mismatch: 'hang' }, {})).toBe('no answer comes at an empty statement')
+  const sides = { session: 'a', reference: '', subject: '' }
+  const steps = ['-- open session a', 'SELECT 0 FROM t'].map((text) => ({ ...sides, text }))
+  expect(headline({ mismatch: 'hang', stepIndex: 1 }, {}, { steps })).toBe(
+    'no answer comes at SELECT 0 FROM t',
+  )
+})
