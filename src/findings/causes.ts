@@ -8,7 +8,9 @@ import {
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
+import type { MismatchTrial } from './investigate/candidates.js'
 import type { Finding } from './investigate/finding.js'
+import { isWrite } from './investigate/wrong-write.js'
 import {
   alwaysOf,
   atSight,
@@ -19,6 +21,7 @@ import {
   isUnsent,
   type Look,
   mannerOf,
+  OF_CONTENTS,
   selectsValue,
   silenceOf,
   symptomsOf,
@@ -43,6 +46,16 @@ interface FoundCase extends Pick<Finding, 'id' | 'status' | 'case'> {
 type Features = ReadonlySet<string>
 
 const NOTHING: Features = new Set()
+const FLEETING: Features = new Set(['fleeting'])
+
+/** A cause that leaves wrong data, which later statements only show. */
+interface WrongWrite {
+  readonly id: string
+  /** What a case must have for it. */
+  readonly needs: readonly string[]
+  /** What the write itself has. */
+  readonly features: readonly string[]
+}
 
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
@@ -50,6 +63,7 @@ const NOTHING: Features = new Set()
  */
 export class Causes {
   private readonly rules = new Map<string, { readonly id: string; readonly needs: Features }[]>()
+  private readonly writes: WrongWrite[] = []
   private readonly inARow = new Map<string, { readonly id: string; readonly times: number }>()
 
   /**
@@ -73,31 +87,82 @@ export class Causes {
     return id
   }
 
+  /** A known cause that leaves wrong data, and that finds all that it needs in the steps up to a mismatch. */
+  writeBefore(key: DifferenceKey, { trial, mismatch }: MismatchTrial): WrongWrite | undefined {
+    const { plan, concurrent } = trial.evidence
+    const readsData = familyOf(key) === OF_CONTENTS && plan.steps.length > 1
+    if (this.writes.length === 0 || !readsData || concurrent) return undefined
+    const steps = plan.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
+    const features = featuresOfCase({ ...plan, steps })
+    return this.writes.find(({ needs }) => needs.every((one) => features.has(one)))
+  }
+
+  /** Whether a cause is known that comes and goes, and that any such difference of this family will be counted under. */
+  hasFleeting(key: DifferenceKey): boolean {
+    return this.find([familyOf(key)], () => FLEETING) !== undefined
+  }
+
   /**
    * Adds a finding with the differences that led to it: that of the whole case, and that of the smallest. Gives the id of its
    * cause, which is its own where no earlier finding has the same.
    */
-  add(finding: FoundCase, first: DifferenceKey, smallest: DifferenceKey): string {
+  add(finding: FoundCase, first: DifferenceKey, key: DifferenceKey): string {
     const { plan } = finding.case
-    const id = this.causeOf(finding, smallest)
+    const isMinimal = finding.reduction?.minimal === true
+    const features = featuresOf(finding)
+    const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
+    // Where the statement does not matter, what it has in common with an earlier one does not either.
+    const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
+    const type = wrongTypeOf(key)
+    // A server has separate code for each delivery of a type, so each may have its own fault.
+    const sent = isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`
+    const computed = isMinimal && computedOf(key, needs)
+    const faults = faultsOf(plan, key, finding.attribution?.diagnosis)
+    // A smallest case has nothing by chance. So of two, one with all features of the other has its cause.
+    const looks = [...symptomsOf(key), ...faults, ...errorsOf(key, features), sent || type]
+    const same =
+      this.find([finding.id, ...looks, family, computed], () => features) ??
+      this.narrower(family, features)
+    const upstream = !same && finding.reduction && this.find(upstreamOf(plan, key), () => NOTHING)
+    const id = same ?? (upstream || finding.id)
     const alike = (first.kind === 'value' && mannerOf(first)) || symptomOf(first)
+
+    // What looks like the finding.
     this.explain(id, [
       finding.id,
       formOf(first),
-      formOf(smallest),
+      formOf(key),
       first.kind !== 'value' && mannerOf(first),
-      (isOfAnyStatement(smallest) || smallest.kind === 'invariant') && symptomOf(smallest),
-      !smallest.uses?.length && alwaysOf(smallest),
-      // A later finding may show a second fault as well, which must not be counted under this cause.
-      ...(id === finding.id ? faultsOf(plan, smallest, finding.attribution?.diagnosis) : []),
-      !isUnsent(plan, smallest) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
+      (isOfAnyStatement(key) || key.kind === 'invariant') && symptomOf(key),
+      !key.uses?.length && alwaysOf(key),
+      !isUnsent(plan, key) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
+    // What has its fault. A later finding may show a second fault as well, which must not be counted under this cause.
+    if (id === finding.id) this.explain(id, [...faults, computed])
+    // What has the features that it needs. How a type is sent says nothing of lost rows, or of the other columns of a row.
+    if (!upstream && needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
+    if (!upstream) this.explain(id, errorsOf(key, needs))
     // A value that is only wrong in binary or in COPY says nothing of other queries.
-    const ways = finding.reduction?.minimal ? deliveriesIn(featuresOfCase(plan)) : NOTHING
-    if (smallest.kind === 'value' && selectsValue(plan, smallest))
-      this.explain(id, [symptomOf(smallest), alwaysOf(smallest)], ways)
-    if (!isFleeting(finding)) this.explainByFeatures(id, plan, smallest, id === finding.id)
+    if (key.kind === 'value' && selectsValue(plan, key))
+      this.explain(
+        id,
+        [symptomOf(key), alwaysOf(key)],
+        isMinimal ? deliveriesIn(features) : NOTHING,
+      )
+    if (!isFleeting(finding)) this.explainByFeatures(id, plan, key, id === finding.id)
+    // Nobody knows which writes it needs.
+    else if (family === OF_CONTENTS && (plan.clients || plan.steps.length > 1))
+      this.writes.push({ id, needs: [], features: [] })
     return id
+  }
+
+  /** This step of the smallest case of a finding has left wrong data. Ignored for a cause that was not added here. */
+  addWrite(id: string, { reduction, case: { plan } }: FoundCase, stepIndex: number): void {
+    if (!this.rules.has(id) || !isWrite(plan.steps[stepIndex])) return
+    const from = (first: number) =>
+      featuresOfCase({ ...plan, steps: plan.steps.slice(first, stepIndex + 1) })
+    const features = withoutTypes(from(stepIndex))
+    this.writes.push({ id, features, needs: reduction?.minimal ? tellingIn(from(0)) : features })
   }
 
   /** What was seen and cannot be run again explains all that looks like it. */
@@ -108,37 +173,6 @@ export class Causes {
   /** For a kind of difference that is not compared any more once this finding is known. */
   addKind(kind: MismatchKind, id: string): void {
     this.explain(id, [kind])
-  }
-
-  /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
-  private causeOf(finding: FoundCase, key: DifferenceKey): string {
-    const { plan } = finding.case
-    const features = featuresOf(finding)
-    const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
-    // Where the statement does not matter, what it has in common with an earlier one does not either.
-    const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
-    const type = wrongTypeOf(key)
-    // A server has separate code for each delivery of a type, so each may have its own fault.
-    const sent = isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`
-    const computed = finding.reduction?.minimal && computedOf(key, needs)
-    const same = [
-      finding.id,
-      ...symptomsOf(key),
-      ...faultsOf(plan, key, finding.attribution?.diagnosis),
-    ]
-    const id =
-      this.find(
-        [...same, ...errorsOf(key, features), sent || type, family, computed],
-        () => features,
-      ) ?? this.narrower(family, features)
-    // What only follows from a fault says nothing of how far that reaches.
-    const upstream = finding.reduction && this.find(upstreamOf(plan, key), () => NOTHING)
-    if (id === undefined && upstream) return upstream
-    // How a type is sent says nothing of rows that are lost, or of the other columns of a row.
-    if (needs.size > 0) this.explain(id ?? finding.id, sent ? [sent, type] : [family], needs)
-    this.explain(id ?? finding.id, errorsOf(key, needs))
-    if (id === undefined) this.explain(finding.id, [computed])
-    return id ?? finding.id
   }
 
   /** An earlier cause that needed all of these features, and more. A single one is too often there by chance. */
@@ -210,11 +244,15 @@ function isAllIn(some: Features, all: Features): boolean {
  * rows. It is like another such case that has all features of its last step.
  */
 function featuresOf(finding: FoundCase, fromStep = 0): Features {
-  if (isFleeting(finding)) return new Set(['fleeting'])
+  if (isFleeting(finding)) return FLEETING
   const { plan } = finding.case
   const all = featuresOfCase({ ...plan, steps: plan.steps.slice(fromStep) })
   if (finding.reduction?.minimal !== false) return all
-  return new Set([...tellingIn(all).filter((one) => !one.startsWith('type:')), UNREDUCED])
+  return new Set([...withoutTypes(all), UNREDUCED])
+}
+
+function withoutTypes(features: Features): readonly string[] {
+  return tellingIn(features).filter((one) => !one.startsWith('type:'))
 }
 
 /** A flaky or concurrent case is seldom reduced to its end, and its mismatch is in another statement each time. */

@@ -5,34 +5,20 @@ import type { RunEvent } from '../report/events.js'
 import { elsewhereText } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
 import type { CutShort } from '../trial/cut-short.js'
-import { mismatchOf, type Sides, type Trial, type TrialSettings, tryPlan } from '../trial/trial.js'
+import { mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
-import { triedOnBaseline } from './attribution/baseline.js'
 import { judgedAsRepeated } from './attribution/reference-stability.js'
 import { Causes } from './causes.js'
 import { type CaseDifference, type CaseDifferences, differencesIn } from './differences.js'
 import { answersId } from './identity/answers-id.js'
-import {
-  constantFault,
-  type DifferenceKey,
-  differenceKeyOf,
-  symptomOf,
-} from './identity/difference-key.js'
+import { constantFault, type DifferenceKey, symptomOf } from './identity/difference-key.js'
 import { culprit } from './identity/signature.js'
-import { causeInData, withoutCause } from './investigate/cause-in-data.js'
-import { type Finding, findingOf } from './investigate/finding.js'
-import {
-  type Investigation,
-  investigate,
-  repeating,
-  withShortTimeout,
-} from './investigate/investigate.js'
-import { oneAfterAnother } from './investigate/one-after-another.js'
+import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
+import type { Investigation, InvestigationResult } from './investigate/investigate.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
-import { orWrongCheck } from './investigate/wrong-check.js'
-import { isolated } from './isolate.js'
+import { Investigator, type InvestigatorPlace } from './investigator.js'
 import { firstLate, lateAnswers } from './late-answers.js'
 import { Losses } from './losses.js'
 import { Queue, type WaitingDifference } from './queue.js'
@@ -67,12 +53,6 @@ export interface FindingsRecord {
   again(id: string, seen: SeenDifference): void
   nothing(because: string, from: CaseId): void
 }
-
-/**
- * So many times the usual budget is there to make a case smaller that may show an accepted difference: it is recognised only by
- * its smallest statement, and a slow machine must not turn it into a new finding.
- */
-const PATIENCE_FOR_KNOWN = 5
 
 /**
  * What becomes of the differences of a run. `consider` puts them into a queue. `next` looks into
@@ -285,68 +265,47 @@ export class Findings {
     this.record.finding(finding, finding.id, waiting)
   }
 
-  private async lookInto(waiting: WaitingDifference): Promise<void> {
-    const { sides, options } = this
-    const { difference, trial, from } = waiting
+  private lookInto(waiting: WaitingDifference): Promise<void> {
+    const { sides, options, causes, queue, record } = this
+    const { from } = waiting
+    const place: InvestigatorPlace = {
+      ...{ sides, known: options.known, causes, queue, origin: this.originOf(from) },
+      consider: (trial) => this.consider(trial, from),
+      recognises: (trial) => this.recognises(trial, from),
+      explained: (cause, told) =>
+        told ? record.finding(told, cause, waiting) : record.again(cause, waiting),
+      conclude: (result) => this.conclude(waiting, result),
+    }
     const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
-    const found = { trial, mismatch: difference.mismatch }
-    const asked = withShortTimeout(found, repeating({ ...options, settings }, trial))
-    const inTurn = () =>
-      untilReached(sides, options.signal, () =>
-        oneAfterAnother({ ...difference, trial }, sides, asked),
-      )
-    const apart = await inTurn()
-    if (apart && this.recognises(apart, from)) return
-    // What comes and goes there is told better by the clients.
-    if (apart && placeOf(apart) === placeOf(await inTurn()))
-      return void (await this.consider(apart, from))
-    const place = { sides, known: options.known, investigation: asked }
-    const conclusion = await untilReached(sides, options.signal, async () => {
-      const alone = await isolated(waiting, place)
-      const mayBeKnown = options.known.mayBecomeKnown(difference.key)
-      const reduceBudgetMs = options.reduceBudgetMs * (mayBeKnown ? PATIENCE_FOR_KNOWN : 1)
-      const { oracles } = alone
-      const how = { ...asked, oracles, reduceBudgetMs }
-      const found = await investigate(alone, this.originOf(from), sides, how)
-      if (found.kind !== 'finding') return found
-      const isKnown = mayBeKnown && this.acceptedAs(found, this.keyOf(found))
-      return triedOnBaseline(
-        isKnown ? found : await orWrongCheck(found, sides, how),
-        oracles,
-        asked,
-      )
-    })
-    if (conclusion.kind === 'doubtful') return this.record.nothing(conclusion.because, from)
+    return new Investigator(waiting, place, { ...options, settings }).run()
+  }
+
+  private conclude(
+    waiting: WaitingDifference,
+    conclusion: InvestigationResult,
+  ): string | undefined {
+    const { difference, from } = waiting
+    if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
-    if (often) return this.asSeen(waiting, often)
-    const smallest = this.keyOf(conclusion)
-    const known = this.acceptedAs(conclusion, smallest)
-    options.known.learn(difference.key, known)
-    if (known) return this.record.accepted(occurrenceOf(known, smallest, true), from)
+    if (often) return void this.asSeen(waiting, often)
+    const smallest = keyOfFinding(conclusion, this.sides)
+    const known = this.options.known.ofFinding(conclusion, smallest)
+    this.options.known.learn(difference.key, known)
+    if (known) return void this.record.accepted(occurrenceOf(known, smallest, true), from)
     // It proves nothing about others that look like it, and none of them is left out.
     if (conclusion.status === 'unconfirmed')
-      return this.record.finding(conclusion, conclusion.id, waiting)
+      return void this.record.finding(conclusion, conclusion.id, waiting)
     const isElsewhere = elsewhereText({ blame: conclusion.attribution?.blame }) !== undefined
     const causes = isElsewhere ? this.elsewhere : this.causes
     const cause = causes.add(conclusion, difference.key, smallest)
     if (!isElsewhere) this.ids.add(cause)
     this.record.finding(conclusion, cause, waiting)
     this.learn(difference, cause)
-    await this.lookBehind(waiting, conclusion, asked)
+    return cause
   }
 
   private originOf(from: CaseId): CaseId | undefined {
     return this.options.isFile ? undefined : from
-  }
-
-  private keyOf({ oracle, mismatch, trial: { evidence } }: Finding): DifferenceKey {
-    return differenceKeyOf(oracle, mismatch, { evidence, types: this.sides.profile.types })
-  }
-
-  private acceptedAs(conclusion: Finding, smallest: DifferenceKey) {
-    if (conclusion.status === 'unconfirmed') return undefined
-    const { known } = this.options
-    return known.find(smallest) ?? known.ofFinding(conclusion.id, smallest)
   }
 
   /** A server that reports no transaction in every answer says nothing about its transactions. */
@@ -358,27 +317,6 @@ export class Findings {
     this.causes.addKind('status', cause)
     this.sides.profile = { ...this.sides.profile, status: 'untold' }
   }
-
-  /**
-   * Where a statement left other data on the subject, every query that reads them differs. So the rest of the case is run without
-   * that statement. A case of one step needs no data.
-   */
-  private async lookBehind(
-    { difference, trial, from }: WaitingDifference,
-    { case: { plan } }: Finding,
-    investigation: Investigation,
-  ): Promise<void> {
-    const { stepIndex } = difference.mismatch
-    const { evidence } = trial
-    if (stepIndex === undefined || plan.steps.length === 1 || evidence.concurrent) return
-    const { sides } = this
-    const { oracles, settings } = investigation
-    const cause = await causeInData(trial, stepIndex, { sides, investigation })
-    if (cause === undefined) return
-    this.queue.forget({ trial }, cause)
-    const rest = withoutCause(evidence.plan, cause)
-    await this.consider(await tryPlan(rest, sides, oracles, settings), from)
-  }
 }
 
 function occurrenceOf(
@@ -387,11 +325,6 @@ function occurrenceOf(
   isReduced: boolean,
 ): KnownOccurrence {
   return { known, oracle, kind, shows: `${kind}: ${shows}`, isReduced }
-}
-
-function placeOf(trial: Trial | undefined): string {
-  const { mismatch, stepIndex } = (trial && mismatchOf(trial)?.mismatch) ?? {}
-  return JSON.stringify([mismatch, stepIndex])
 }
 
 function textOf({ mismatch, evidence }: CaseDifference): string {

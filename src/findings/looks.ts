@@ -47,8 +47,10 @@ export function silenceOf({ kind }: DifferenceKey): Look {
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in whether a constraint is violated. */
 export function familyOf({ kind, shows }: DifferenceKey): Look {
   const isOfContents = gravityOf(kind) <= gravityOf('value') || shows.includes('error constraint')
-  return `family: ${isOfContents ? 'contents' : kind}`
+  return isOfContents ? OF_CONTENTS : `family: ${kind}`
 }
+
+export const OF_CONTENTS = 'family: contents'
 
 /** The type of the wrong value, without the lists around it. */
 export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
@@ -63,7 +65,7 @@ export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
  */
 export function computedOf(key: DifferenceKey, features: ReadonlySet<string>): Look {
   const computed = [...features].filter((one) => /^(?:function|operator):/.test(one))
-  const isOfResult = key.kind === 'type' || familyOf(key) === 'family: contents'
+  const isOfResult = key.kind === 'type' || familyOf(key) === OF_CONTENTS
   return isOfResult && computed.length > 0 && `computed: ${computed.toSorted().join(' ')}`
 }
 
@@ -122,16 +124,16 @@ const VAGUE = /^(?:another|misread|NULL became|.* became no value|a value became
 export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const { kind, shows, types, fault } = key
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
-  const isBinary = isAsked || fault?.startsWith('bytes ')
-  if (isBinary && shows.endsWith('no value')) return ['unreadable in binary']
-  if (!selectsValue(plan, key)) return []
+  const isBinary = (isAsked || fault?.startsWith('bytes ')) && shows.endsWith('no value')
+  const binary = isBinary && 'unreadable in binary'
+  if (!selectsValue(plan, key)) return [binary]
   if (isUnsent(plan, key)) return [unsent(plan, key)]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
   const name = types.join().replace(/\(.*\)/s, '')
   const type = `type: ${deliveryOf(plan)} ${name.replace(/\[.*/, '[]')}`
   const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
   const manner = mannerOf(key)
-  return [isMistaken && type, manner && `${manner}, alone`]
+  return [binary || (manner && `${manner}, alone`), isMistaken && type]
 }
 
 /** A server has one way to fail at what it cannot send. It may have another for prepared statements, and for COPY. */

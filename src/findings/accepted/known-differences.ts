@@ -3,6 +3,7 @@ import type { Plan } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
+import type { Finding } from '../investigate/finding.js'
 import { covers } from './covers.js'
 import type { KnownCase } from './load.js'
 
@@ -48,14 +49,21 @@ export class KnownDifferences {
   }
 
   /**
-   * The known difference that was written from this finding. The name of a finding says less of some statements than `match` does:
-   * any INSERT that counts wrong rows has the same. All else that `match` says must hold, because a person may have changed it.
+   * The known difference that covers a finding, or that was written from it. The name of a finding says less of some statements than
+   * `match` does: any INSERT that counts wrong rows has the same. All else that `match` says must hold, because a person may have changed it.
    */
-  ofFinding(id: string, key: DifferenceKey): KnownCase | undefined {
-    return this.all.find(({ case: { header }, known: { match } }) => {
-      const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-      return header.finding === id && covers(inAnyStatement, key)
-    })
+  ofFinding(
+    { id, status }: Pick<Finding, 'id' | 'status'>,
+    key: DifferenceKey,
+  ): KnownCase | undefined {
+    if (status === 'unconfirmed') return undefined
+    return (
+      this.find(key) ??
+      this.all.find(({ case: { header }, known: { match } }) => {
+        const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
+        return header.finding === id && covers(inAnyStatement, key)
+      })
+    )
   }
 
   withAnswers(answers: string | undefined): KnownCase | undefined {

@@ -203,8 +203,10 @@ function moreOrFewer(evidence: Evidence, mismatch: Mismatch): DifferencePattern 
   const sizes = answersAt(evidence, mismatch).map((pair) => pair.map(sizeOf))
   const firstDifference = sizes.find(([ours, theirs]) => ours !== theirs)
   const [ours = 0, theirs = 0] = firstDifference ?? []
-  if (theirs >= ours) return plain('more rows')
-  return { ...plain('fewer rows'), limit: sizeLimit(theirs, 'rows') }
+  // A server that does not count changed rows says the same number, whether more or fewer were changed.
+  const fault = mismatch.mismatch === 'affected-rows' ? { fault: `${theirs} changed` } : {}
+  if (theirs >= ours) return { ...plain('more rows'), ...fault }
+  return { ...plain('fewer rows'), ...fault, limit: sizeLimit(theirs, 'rows') }
 }
 
 function sizeOf(outcome: Outcome | undefined): number {

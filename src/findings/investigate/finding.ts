@@ -4,6 +4,7 @@ import type { Mismatch } from '../../model/verdict.js'
 import type { Reduction } from '../../reduce/reduce.js'
 import type { Sides, Trial } from '../../trial/trial.js'
 import type { Attribution } from '../attribution/votes.js'
+import { type DifferenceKey, differenceKeyOf } from '../identity/difference-key.js'
 import { findingFacts } from '../identity/finding-facts.js'
 import { fingerprint, signatureLines } from '../identity/fingerprint.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -62,4 +63,12 @@ export function findingOf(
     ...{ status, seen, of, instead, observed },
     ...{ reduceMs: 0, case: whole, original: whole },
   }
+}
+
+/** The key of the smallest case. */
+export function keyOfFinding(
+  { oracle, mismatch, trial }: Finding,
+  { profile }: Sides,
+): DifferenceKey {
+  return differenceKeyOf(oracle, mismatch, { evidence: trial.evidence, types: profile.types })
 }

@@ -19,7 +19,8 @@ export async function concludeRun(
 ): Promise<InvestigationResult> {
   const plan = askedAfter(found, concurrent)
   const { oracle } = found
-  const times = investigation.signal.aborted ? 0 : investigation.confirm
+  const { signal, isBriefIfFlaky, confirm } = investigation
+  const times = signal.aborted || (isBriefIfFlaky && !oracle.needsRepetition) ? 0 : confirm
   const again = await unlessCutShort(() =>
     countRuns(plan, signatureOf(found, sides.profile), sides, { ...investigation, times }),
   )

@@ -56,6 +56,8 @@ export interface Investigation {
   readonly tell?: (phase: string) => void
   /** Whether a mismatch that was not seen again gets as many further runs as a flaky one before it is given up. */
   readonly isPatient?: boolean
+  /** A fault that comes and goes is known already. Then a flaky case is not reduced, and concurrent clients are not run again. */
+  readonly isBriefIfFlaky?: boolean
 }
 
 /**
@@ -102,11 +104,13 @@ export async function investigate(
   const startedMs = all.nowMs()
   const seen = { original: upToHere, signature, first, deadlineMs: startedMs + all.reduceBudgetMs }
   const easy = await inSimplest(found, seen, { sides, all })
-  const small = easy ?? (await smaller(seen, sides, investigation))
+  const isBrief = !easy && all.isBriefIfFlaky && first.seen < first.of
+  const further = isBrief ? { ...investigation, reduceBudgetMs: 0 } : investigation
+  const small = easy ?? (await smaller(seen, sides, further))
   const shrunk = small && isAskedLast ? await askedAtEnd(small, found.oracle, sides, all) : small
   const reduceMs = all.nowMs() - startedMs
   const start = { ...found, oracle: easy?.oracle ?? found.oracle }
-  return conclude(start, { ...seen, original, shrunk, reduceMs, sides }, investigation)
+  return conclude(start, { ...seen, original, shrunk, reduceMs, sides }, further)
 }
 
 async function askedAtEnd(

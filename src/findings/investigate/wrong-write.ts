@@ -1,54 +1,87 @@
 import type { Plan, Step } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
-import { statementKind } from '../../sql/statement-kind.js'
-import { mismatchOf, type Sides, type Trial, tryPlan } from '../../trial/trial.js'
+import { isRead, statementKind } from '../../sql/statement-kind.js'
+import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import { featuresOfCase } from '../identity/case-features.js'
+import type { MismatchTrial } from './candidates.js'
 import type { Investigation } from './investigate.js'
 
+/** Whether the subject has other data than the reference once the statement of a mismatch has run. */
+export function hasWrongData(
+  { trial: { evidence }, mismatch: { stepIndex = Infinity } }: MismatchTrial,
+  sides: Sides,
+  investigation: Investigation,
+): Promise<boolean> {
+  return differAfter(evidence.plan, stepIndex + 1, { sides, investigation })
+}
+
 /**
- * The index of the step that left other data on the subject than on the reference, where a later statement showed that.
- * Undefined where the data are equal before that statement, so that its answer is wrong by itself, and where the search
- * takes longer than a reduction may.
+ * The index of the step after which the subject first has other data than the reference. Undefined where the data are equal up to
+ * the mismatch, so that its answer is wrong by itself, and where the search takes longer than a reduction may.
  */
-export async function causeInData(
-  { evidence: { plan } }: Trial,
-  shownAt: number,
-  { sides, investigation }: { readonly sides: Sides; readonly investigation: Investigation },
+export async function wrongWriteIn(
+  found: MismatchTrial,
+  sides: Sides,
+  investigation: Investigation,
 ): Promise<number | undefined> {
-  const { oracles, settings, nowMs, reduceBudgetMs, signal } = investigation
+  const { plan, concurrent } = found.trial.evidence
+  const { nowMs, reduceBudgetMs, signal } = investigation
   const deadlineMs = nowMs() + reduceBudgetMs
-  const ofState = oracles.filter(({ readsState }) => readsState === true)
-  if (ofState.length === 0) return undefined
-  const differAfter = async (count: number): Promise<boolean> => {
-    const beginning = { ...plan, steps: plan.steps.slice(0, count), features: [] }
-    return mismatchOf(await tryPlan(beginning, sides, ofState, settings)) !== undefined
-  }
-  if (!(await differAfter(shownAt))) return undefined
-  let [equal, different] = [0, shownAt]
+  if (concurrent || !(await hasWrongData(found, sides, investigation))) return undefined
+  let [equal, different] = [0, (found.mismatch.stepIndex ?? plan.steps.length - 1) + 1]
   while (different - equal > 1) {
     if (signal.aborted || nowMs() > deadlineMs) return undefined
     const middle = Math.floor((equal + different) / 2)
-    if (await differAfter(middle)) different = middle
+    if (await differAfter(plan, middle, { sides, investigation })) different = middle
     else equal = middle
   }
-  return different - 1
+  return equal
 }
 
-/** A plan without such a step and those like it, so that nothing in it follows from their fault. */
-export function withoutCause(plan: Plan, cause: number): Plan {
-  const shape = shapeOf(plan.steps[cause])
-  const isCause = (step: Step) => shape !== undefined && shapeOf(step) === shape
-  if (shape !== 'ROLLBACK') return { ...plan, steps: plan.steps.filter((step) => !isCause(step)) }
-  // Left out alone, a ROLLBACK would leave its transaction open for everything after it.
-  return { ...plan, steps: plan.steps.map((step) => (isCause(step) ? committed(step) : step)) }
+async function differAfter(
+  plan: Plan,
+  count: number,
+  { sides, investigation }: { readonly sides: Sides; readonly investigation: Investigation },
+): Promise<boolean> {
+  const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
+  if (ofState.length === 0) return false
+  const beginning = { ...plan, steps: plan.steps.slice(0, count), features: [] }
+  return mismatchOf(await tryPlan(beginning, sides, ofState, investigation.settings)) !== undefined
+}
+
+/** A plan without the steps of the same shape as this one, so that nothing in it follows from their fault. */
+export function withoutShapeOf(plan: Plan, stepIndex: number): Plan {
+  const shape = shapeOf(plan.steps[stepIndex])
+  return without(plan, (step) => shape !== undefined && shapeOf(step) === shape)
+}
+
+/** A plan without the writes that have all of these features. */
+export function withoutWrites(plan: Plan, features: readonly string[]): Plan {
+  return without(plan, (step) => {
+    const own = isWrite(step) && featuresOfCase({ ...plan, steps: [step] })
+    return own && features.every((one) => own.has(one))
+  })
+}
+
+/** A CREATE is none: a server may describe every table in its own way, which says nothing of its rows. */
+export function isWrite(step: Step | undefined): boolean {
+  if (step?.kind !== 'statement') return false
+  const { sql } = step.statement
+  return !isRead(sql) && !statementKind(sql).startsWith('CREATE')
+}
+
+function without(plan: Plan, isWrong: (step: Step) => boolean): Plan {
+  const steps = plan.steps.flatMap((step): readonly Step[] => {
+    if (step.kind !== 'statement' || !isWrong(step)) return [step]
+    // Left out alone, a ROLLBACK would leave its transaction open for everything after it.
+    const statement = { ...step.statement, sql: 'COMMIT' }
+    return shapeOf(step) === 'ROLLBACK' ? [{ ...step, statement }] : []
+  })
+  return { ...plan, steps }
 }
 
 function shapeOf(step: Step | undefined): string | undefined {
   if (step?.kind !== 'statement') return undefined
   const { sql } = step.statement
   return statementKind(sql) === 'ROLLBACK' ? 'ROLLBACK' : skeleton(sql)
-}
-
-function committed(step: Step): Step {
-  if (step.kind !== 'statement') return step
-  return { ...step, statement: { ...step.statement, sql: 'COMMIT' } }
 }

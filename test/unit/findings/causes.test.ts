@@ -283,4 +283,27 @@ test('wrong rows that come and go are one cause, whatever is left of their cases
     return causes.add({ id: `${at}`, status: 'flaky', case: small, reduction }, how, how)
   })
   expect(ids).toEqual(['0', '0'])
+  const { key } = hang('SELECT 1', 'INTEGER')
+  expect([{ ...key, kind: 'order' } as const, key].map((one) => causes.hasFleeting(one))).toEqual([
+    true,
+    false,
+  ])
+})
+
+test('an unexpected NoData and an unexpected RowDescription are one cause', () => {
+  const broken = (type: string) =>
+    [
+      'SELECT 0;',
+      { kind: 'protocol', shows: `a message of type '${type}' has no place here` },
+    ] as const
+  expect(causesOf(broken('T'), broken('n'), broken('C'))).toEqual([0, 0, 2])
+})
+
+test('a type that is described as another one and cannot be read in binary is one cause', () => {
+  const described = [
+    '-- @delivery extended\nSELECT NULL::DATE;',
+    { kind: 'type', types: ['DATE'], shows: 'DATE became oid 1114' },
+  ] as const
+  const unreadable = wrong('DATE', 'a value became no value', 'extended results=binary')
+  expect(causesOf(unreadable, described)).toEqual([0, 0])
 })

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { investigate } from '../../../src/findings/investigate/investigate.js'
+import { type Investigation, investigate } from '../../../src/findings/investigate/investigate.js'
 import type { Mismatch, Oracle } from '../../../src/model/verdict.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
@@ -50,7 +50,7 @@ afterAll(async () => {
 })
 
 /** The first letter is the mismatch that is found; the process of a target dies in the given judgements. */
-async function statusOf(letters: string, deaths: readonly number[], reduceBudgetMs = 0) {
+async function concluded(letters: string, deaths: readonly number[], more: Partial<Investigation>) {
   let disturbances = 0
   const oracle = oracleThatSees(letters, (judgement) => {
     if (deaths.includes(judgement)) disturbances += 1
@@ -65,16 +65,21 @@ async function statusOf(letters: string, deaths: readonly number[], reduceBudget
   }
   const { plan } = parseCase('SELECT 1;', 'a.sql')
   const trial = await tryPlan(plan, sides, [oracle], settings)
-  const conclusion = await investigate({ trial, oracle, mismatch: SEEN }, undefined, sides, {
+  return investigate({ trial, oracle, mismatch: SEEN }, undefined, sides, {
     settings,
     oracles: [oracle],
     confirm: 2,
-    reduceBudgetMs,
+    reduceBudgetMs: 0,
     nowMs: () => 0,
     signal: new AbortController().signal,
     perturbed: async () => [],
     disturbances: () => disturbances,
+    ...more,
   })
+}
+
+async function statusOf(letters: string, deaths: readonly number[], reduceBudgetMs = 0) {
+  const conclusion = await concluded(letters, deaths, { reduceBudgetMs })
   return conclusion.kind === 'finding' ? `${conclusion.status} ${conclusion.seen}` : conclusion.kind
 }
 
@@ -92,4 +97,14 @@ test.each([
 
 test('a wrong answer that came twice counts, also where it never comes once its case is reduced', async () => {
   expect(await statusOf('xx-', [], 1)).toBe('flaky 1')
+})
+
+test('beside a known fault that comes and goes, a flaky case is not reduced, and a steady one is', async () => {
+  const isReduced = async (letters: string, isBriefIfFlaky: boolean) => {
+    const found = await concluded(letters.repeat(100), [], { reduceBudgetMs: 1, isBriefIfFlaky })
+    return found.kind === 'finding' && found.reduction !== undefined
+  }
+  expect(await isReduced('xx-', false)).toBe(true)
+  expect(await isReduced('xx-', true)).toBe(false)
+  expect(await isReduced('xxx', true)).toBe(true)
 })

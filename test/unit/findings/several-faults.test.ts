@@ -239,3 +239,51 @@ test('a sound catalog is not called broken where the query of its check is compu
   const { cases } = await lookedInto(text, () => undefined, subject, oracles)
   expect(cases).toEqual([expect.stringMatching(/^(?!.*ducklake_).*SELECT.* HAVING /s)])
 })
+
+const COUNTER = 'CREATE TABLE t (c INTEGER); INSERT INTO t VALUES (0), (5);'
+
+/** As a server that applies each increment twice. */
+const countsTwice = (target: Target) =>
+  mistakenTarget(target, (sql) => sql.replace(/^(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
+
+test('a write that leaves wrong data is reduced once, whichever statements show that', async () => {
+  const text = `${COUNTER}
+UPDATE t SET c = c + 1; SELECT c FROM t;
+UPDATE t SET c = c + 1 WHERE c > 2; SELECT sum(c) FROM t;
+UPDATE t SET c = c + 1 WHERE c < 2; DELETE FROM t WHERE c = 1;`
+  const { cases } = await lookedInto(text, NO_LIE, countsTwice(two.honest), [differential, state])
+  expect(cases).toEqual([expect.stringContaining('UPDATE')])
+})
+
+test('a fault of a query is still found behind the data that a known write has left', async () => {
+  const text = `${COUNTER}
+UPDATE t SET c = c + 1; SELECT c FROM t;
+UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
+  const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('max(', 'min('))
+  const { cases, causes } = await lookedInto(text, NO_LIE, subject, [differential, state])
+  expect([cases, causes]).toEqual([
+    [expect.stringContaining('UPDATE'), expect.stringMatching(/^(?!.*UPDATE).*max\(/s)],
+    2,
+  ])
+})
+
+test('wrong data from another write are a cause of their own', async () => {
+  const text = `${COUNTER}
+UPDATE t SET c = c + 1; SELECT c FROM t;
+UPDATE t SET c = c + 1 WHERE c > 2;
+BEGIN; DELETE FROM t; ROLLBACK; SELECT count(*) FROM t;`
+  const subject = mistakenTarget(countsTwice(two.honest), (sql) =>
+    sql.replace('ROLLBACK', 'COMMIT'),
+  )
+  const { cases } = await lookedInto(text, NO_LIE, subject, [differential, state])
+  expect(cases).toContainEqual(expect.stringMatching(/^(?!.*UPDATE).*ROLLBACK; SELECT/s))
+})
+
+test('a count of changed rows that is always the same is one cause, where more and where fewer are right', async () => {
+  const text = `${COUNTER} DELETE FROM t WHERE c IS NULL;`
+  const alwaysOne: Lie = (_sql, outcome) =>
+    outcome.kind === 'done' && outcome.affected !== undefined
+      ? { ...outcome, affected: 1 }
+      : undefined
+  expect((await lookedInto(text, alwaysOne)).causes).toBe(1)
+})
