@@ -26,7 +26,7 @@ export interface WireForm {
   /**
    * The letters of the protocol's messages, as a driver sends them: `PDHBE` is Parse, Describe, Flush, Bind, Execute.
    * Behind a Flush or a Sync it waits for the answers. Without a P the server must know the statement; where it does
-   * not, the usual messages are sent. Only with `extended` and `prepared`.
+   * not, the usual messages are sent. Outside of a transaction a Sync behind the Bind is sent as a Flush. Only with `extended` and `prepared`.
    */
   readonly messages?: string
   /** In place of `results`: the format of each column, 0 for text and 1 for binary. */

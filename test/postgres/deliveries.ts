@@ -59,6 +59,24 @@ export function deliveries(postgres: Postgres): void {
     `)
   })
 
+  test('a portal that a driver binds before a Sync is still there, also where its case has lost the BEGIN', async () => {
+    const session = await openSession(postgres)
+    const way: Way = { delivery: 'extended', wire: { messages: 'PDSBSE' } }
+    expect(
+      await play(session, [
+        [way, 'SELECT 1'],
+        [SIMPLE, 'BEGIN'],
+        [way, 'SELECT 2'],
+        [SIMPLE, 'COMMIT'],
+      ]),
+    ).toEqual([
+      'SELECT 1 -> SELECT [1], I',
+      'BEGIN -> BEGIN, T',
+      'SELECT 2 -> SELECT [2], T',
+      'COMMIT -> COMMIT, I',
+    ])
+  })
+
   test('a pipeline with a Sync for each statement goes on after an error', async () => {
     const session = await openSession(postgres)
     expect(

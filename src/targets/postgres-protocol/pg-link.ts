@@ -6,7 +6,7 @@ import { ConnectFailure } from './connection/connect-failure.js'
 import { hangUp } from './connection/limits.js'
 import type { CancelKey } from './connection/log-in.js'
 import { withoutPassword } from './connection/repeated-password.js'
-import { scriptOf, type WireReply, type WireStatement } from './connection/script.js'
+import { keepingPortal, scriptOf, type WireReply, type WireStatement } from './connection/script.js'
 import { openFitting } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
 import { openTransport } from './connection/transport.js'
@@ -124,7 +124,8 @@ export class PgLink {
     const cancelAfterMs = statement.wire?.cancelAfterMs
     if (cancelAfterMs !== undefined)
       timers.after(cancelAfterMs, () => timers.cancelEvery(CANCEL_AGAIN_MS))
-    const reply = await this.started.connection.ask(scriptOf(statement))
+    const sent = this.transaction.isOpen ? statement : keepingPortal(statement)
+    const reply = await this.started.connection.ask(scriptOf(sent))
     limits.signal?.removeEventListener('abort', tooLate)
     await timers.stop()
     this.transaction.after(statement.text, reply)

@@ -76,6 +76,16 @@ export function scriptOf(statement: WireStatement): MessageBatch {
   return { ...batchOf(partsOf(statement)), copyData }
 }
 
+/**
+ * For a session without a transaction, where a Sync after the Bind would rightly end the portal. No driver sends that, but a case
+ * may have lost its BEGIN.
+ */
+export function keepingPortal(statement: WireStatement): WireStatement {
+  const { wire } = statement
+  const messages = wire?.messages?.replaceAll(/(?<=B.*)S/g, 'H')
+  return messages === wire?.messages ? statement : { ...statement, wire: { ...wire, messages } }
+}
+
 /** What stands behind a COPY FROM STDIN, or where a driver waits, is held back. */
 function batchOf(parts: readonly Part[]): Pick<MessageBatch, 'bytes' | 'owed'> {
   const end = parts.findIndex(({ isCopyIn, isAwaited }) => isCopyIn || isAwaited) + 1
