@@ -15,6 +15,7 @@ import { visible } from './visible.js'
 import {
   changeText,
   clientLines,
+  graverTexts,
   groupText,
   leftOpenTexts,
   matteredTexts,
@@ -57,6 +58,8 @@ export function remarksOf(
   const isShort = place === 'terminal'
   const isUnchecked = summary.ignored.some(({ what }) => what === WITHOUT_PROFILE.what)
   return filled([
+    // Pages have all of each finding.
+    ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
     ['Same cause', summary.groups.map(groupText), ''],
     ['Versions', [versionsText(summary)], ''],
     // Pages have a table for each.

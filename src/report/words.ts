@@ -1,5 +1,6 @@
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
 import { clip } from '../model/clip.js'
+import { gravityOf } from '../model/gravity.js'
 import { shellWord } from '../model/shell-word.js'
 import { wordTable } from '../model/word-table.js'
 import { duckdbVersionIn } from '../targets/duckdb/version.js'
@@ -9,6 +10,7 @@ import {
   elsewhereText,
   type FindingGroup,
   type FindingSummary,
+  isCounted,
   type Occurrence,
 } from './findings.js'
 import { type Headlined, headlineOf } from './headline.js'
@@ -67,6 +69,17 @@ export function leftOpenTexts({ unfollowed, open, finished }: LeftOpen): readonl
 /** Example: `GE-1 also shows as GE-2, GE-3`. */
 export function groupText({ id, members }: FindingGroup): string {
   return `${id} also shows as ${members.slice(1).join(', ')}`
+}
+
+/** A lost commit must not go unsaid because a wrong count has the same cause and was seen first. One line for each such cause. */
+export function graverTexts(findings: readonly FindingSummary[]): readonly string[] {
+  const gravity = ({ mismatch }: FindingSummary) => gravityOf(mismatch.mismatch)
+  return findings.filter(isCounted).flatMap((first) => {
+    const graver = findings.find((one) => one.cause === first.id && gravity(one) < gravity(first))
+    return graver
+      ? `${first.id} also shows as something graver, ${graver.id}: ${titleOf(graver)}`
+      : []
+  })
 }
 
 /** Examples: `confirmed 5/5`, `flaky 3/5`, `unconfirmed 0/5`, or what was seen if it could not be run again. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { finalSummary } from '../../../src/report/console/final.js'
 import { groupsOf } from '../../../src/report/findings.js'
 import { reportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
@@ -23,4 +24,20 @@ test('on the page, findings with one cause lead to each other', () => {
   const link = (id: string) => `<a href="#${id}">${id}</a>`
   expect(page).toContain(`<li>${link('GE-7f3a9c21')} also shows as ${link('GE-deadbeef')}</li>`)
   expect(page).toContain(`its cause is that of ${link('GE-7f3a9c21')}`)
+})
+
+test('the terminal says in words what is graver than the finding that it is counted with', () => {
+  const graverLines = (kind: string) => {
+    const events = syntheticRun().map((event) =>
+      event.type === 'finding-closed' && event.id === 'GE-deadbeef'
+        ? { ...event, cause: 'GE-7f3a9c21', mismatch: { ...event.mismatch, mismatch: kind } }
+        : event,
+    )
+    const lines = finalSummary(summarize(events), { color: false, folder: 'reports/x' })
+    return lines.filter((line) => line.includes('graver'))
+  }
+  expect(graverLines('lost-commit')).toEqual([
+    expect.stringMatching(/^! GE-7f3a9c21 .* GE-deadbeef: .*an acknowledged commit is lost/),
+  ])
+  expect(graverLines('type')).toEqual([])
 })
