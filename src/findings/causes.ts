@@ -10,7 +10,7 @@ import {
 } from './identity/difference-key.js'
 import type { MismatchTrial } from './investigate/candidates.js'
 import type { Finding } from './investigate/finding.js'
-import { isWrite } from './investigate/wrong-write.js'
+import { kindOfWrite, type Writes } from './investigate/wrong-write.js'
 import {
   alwaysOf,
   atSight,
@@ -49,12 +49,10 @@ const NOTHING: Features = new Set()
 const FLEETING: Features = new Set(['fleeting'])
 
 /** A cause that leaves wrong data, which later statements only show. */
-interface WrongWrite {
+interface WrongWrite extends Writes {
   readonly id: string
   /** What a case must have for it. */
   readonly needs: readonly string[]
-  /** What the write itself has. */
-  readonly features: readonly string[]
 }
 
 /**
@@ -94,7 +92,10 @@ export class Causes {
     if (this.writes.length === 0 || !readsData || concurrent) return undefined
     const steps = plan.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
     const features = featuresOfCase({ ...plan, steps })
-    return this.writes.find(({ needs }) => needs.every((one) => features.has(one)))
+    const kinds = new Set(steps.map(kindOfWrite))
+    return this.writes.find(
+      ({ kind, needs }) => kinds.has(kind) && needs.every((one) => features.has(one)),
+    )
   }
 
   /** Whether a cause is known that comes and goes, and that any such difference of this family will be counted under. */
@@ -150,19 +151,21 @@ export class Causes {
         isMinimal ? deliveriesIn(features) : NOTHING,
       )
     if (!isFleeting(finding)) this.explainByFeatures(id, plan, key, id === finding.id)
-    // Nobody knows which writes it needs.
-    else if (family === OF_CONTENTS && (plan.clients || plan.steps.length > 1))
-      this.writes.push({ id, needs: [], features: [] })
     return id
   }
 
   /** This step of the smallest case of a finding has left wrong data. Ignored for a cause that was not added here. */
-  addWrite(id: string, { reduction, case: { plan } }: FoundCase, stepIndex: number): void {
-    if (!this.rules.has(id) || !isWrite(plan.steps[stepIndex])) return
+  addWrite(id: string, finding: FoundCase, stepIndex: number): void {
+    const { reduction } = finding
+    const { plan } = finding.case
+    const kind = kindOfWrite(plan.steps[stepIndex])
+    // In a flaky case, the step is there by chance.
+    if (!this.rules.has(id) || kind === undefined || finding.status === 'flaky') return
     const from = (first: number) =>
       featuresOfCase({ ...plan, steps: plan.steps.slice(first, stepIndex + 1) })
     const features = withoutTypes(from(stepIndex))
-    this.writes.push({ id, features, needs: reduction?.minimal ? tellingIn(from(0)) : features })
+    const needs = reduction?.minimal ? tellingIn(from(0)) : features
+    this.writes.push({ id, needs, kind, features })
   }
 
   /** What was seen and cannot be run again explains all that looks like it. */

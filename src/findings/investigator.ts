@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { gravityOf } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { mismatchOf, type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
@@ -110,14 +111,14 @@ export class Investigator {
     const write = place.causes.writeBefore(waiting.difference.key, inTurn)
     if (!write || !(await this.reached(() => hasWrongData(inTurn, sides, investigation))))
       return false
-    // What clients have suffered, such as a lost commit, is worth telling and needs no further run.
+    // The worst that clients have suffered, such as a lost commit, is worth telling and needs no further run.
+    const isTold = waiting.trial.evidence.concurrent && gravityOf(waiting.difference.key.kind) === 0
     const brief = { ...investigation, isBriefIfFlaky: true }
-    const { concurrent } = waiting.trial.evidence
-    const told = concurrent && (await investigate(this.found, place.origin, sides, brief))
+    const told = isTold ? await investigate(this.found, place.origin, sides, brief) : undefined
     place.explained(write.id, told?.kind === 'finding' ? told : undefined)
     place.queue.forget(waiting, waiting.difference.mismatch.stepIndex)
     const { plan } = inTurn.trial.evidence
-    const rest = withoutWrites(plan, write.features)
+    const rest = withoutWrites(plan, write)
     if (!isDeepStrictEqual(rest, plan)) await this.goOnWith(rest)
     return true
   }

@@ -1,5 +1,6 @@
 import { gravityOf } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
+import type { MismatchKind } from '../model/verdict.js'
 import { splitStatements } from '../sql/split.js'
 import { UNSENT } from './attribution/votes.js'
 import {
@@ -44,13 +45,16 @@ export function silenceOf({ kind }: DifferenceKey): Look {
   return isUnanswered({ mismatch: kind }) && `no answer: ${kind}`
 }
 
-/** A fault in the data or in a query shows as lost rows, as wrong values, or in whether a constraint is violated. */
+/** A fault in the data or in a query shows as lost rows, as wrong values, or in what OF_ROWS names. */
 export function familyOf({ kind, shows }: DifferenceKey): Look {
-  const isOfContents = gravityOf(kind) <= gravityOf('value') || shows.includes('error constraint')
+  const isOfContents = gravityOf(kind) <= gravityOf('value') || OF_ROWS.test(shows)
   return isOfContents ? OF_CONTENTS : `family: ${kind}`
 }
 
 export const OF_CONTENTS = 'family: contents'
+
+/** Whether a constraint is violated, and messages that count other rows than have come. */
+const OF_ROWS = /error constraint|counts n rows|suspends a page/
 
 /** The type of the wrong value, without the lists around it. */
 export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
@@ -102,17 +106,31 @@ function specialValueOf(plan: Plan, key: DifferenceKey): Look {
   return word && `the value ${word.toLowerCase()}`
 }
 
-/**
- * How a value is wrong, whatever its type: types share the code that drops a fraction or forgets infinity. A row with one wrong
- * length is unreadable in whichever way its other bytes make it, and NoData is the description of a statement without rows. A
- * broken invariant or a lost commit belongs to no statement, so its text is all that can be compared.
- */
-export function mannerOf({ kind, shows }: DifferenceKey): Look {
-  if (/^(?:invariant|\w+-commit|stale-read)$/.test(kind)) return `manner: ${shows}`
-  if (kind === 'protocol')
-    return `manner: ${MISCOUNTED.test(shows) ? 'a wrong length' : shows.replace("'n'", "'T'")}`
-  const how = shows.replace(/^.*: /, '')
-  return kind === 'value' && !VAGUE.test(how) && `manner: ${how}`
+/** What is the same of a difference in all the forms that it takes; undefined where its kind has no such thing. */
+export function mannerOf(key: DifferenceKey): Look {
+  const manner = MANNERS[key.kind]?.(key)
+  return manner && `manner: ${manner}`
+}
+
+/** These belong to no statement, so their text is all that can be compared. */
+const asShown = ({ shows }: DifferenceKey) => shows
+
+const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Look>>> = {
+  invariant: asShown,
+  'lost-commit': asShown,
+  'double-commit': asShown,
+  'stray-commit': asShown,
+  'stale-read': asShown,
+  // Types share the code that drops a fraction or forgets infinity.
+  value: ({ shows }) => {
+    const how = shows.replace(/^.*: /, '')
+    return !VAGUE.test(how) && how
+  },
+  // A row with one wrong length is unreadable in whichever way its other bytes make it. NoData describes a statement without rows.
+  protocol: ({ shows }) =>
+    MISCOUNTED.test(shows) ? 'a wrong length' : shows.replace("'n'", "'T'"),
+  // Several oracles notice that an error aborts its transaction, each in its own words.
+  status: ({ change }) => change?.startsWith('an error ') && change,
 }
 
 const MISCOUNTED =

@@ -1,4 +1,5 @@
 import { gravityOf } from '../../model/gravity.js'
+import type { History } from '../../model/history.js'
 import { statement } from '../../model/statement.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -33,6 +34,7 @@ export async function statementWithoutEffect(
         : [],
     )
   for (const { step, at } of acting.slice(-TRIED_MAX).reverse()) {
+    if (opensTransaction(evidence.subject, at)) continue
     const steps = plan.steps.with(at, { ...step, statement: statement('SELECT 0') })
     const side = { scope: settings.nextScope(), settings, oracles: [], profile }
     const without = await unlessCutShort(() => execute({ ...plan, steps }, reference, side))
@@ -51,4 +53,11 @@ export async function statementWithoutEffect(
     return `${isSecond ? 'a second' : 'an earlier'} ${kind} has no effect`
   }
   return undefined
+}
+
+/** Whether the subject says itself that a step has had this effect. Without a BEGIN, no conflict and no isolation would be due. */
+function opensTransaction({ records }: History, at: number): boolean {
+  const { session, status } = records[at] ?? {}
+  const before = records.slice(0, at).findLast((one) => one.session === session)
+  return status === 'T' && (before?.status ?? 'I') === 'I'
 }

@@ -4,13 +4,13 @@ import { unlessCutShort } from '../../trial/cut-short.js'
 import type { Sides } from '../../trial/trial.js'
 import { type FoundMismatch, signatureOf } from '../identity/signature.js'
 import { storyOf } from './concurrent-excerpt.js'
-import { countRuns, together } from './confirm.js'
+import { countRuns, type ReproductionCounts, together } from './confirm.js'
 import { findingOf } from './finding.js'
 import type { Investigation, InvestigationResult } from './investigate.js'
 
 /**
- * Concludes a mismatch that shows only while clients run concurrently. The whole run is repeated as often as a mismatch
- * is confirmed. The case is not reduced; an excerpt of its serial order shows what happened.
+ * Concludes a mismatch that shows only while clients run concurrently. The whole run is repeated to confirm it.
+ * The case is not reduced; an excerpt of its serial order shows what happened.
  */
 export async function concludeRun(
   found: FoundMismatch,
@@ -19,14 +19,7 @@ export async function concludeRun(
 ): Promise<InvestigationResult> {
   const plan = askedAfter(found, concurrent)
   const { oracle } = found
-  const { signal, isBriefIfFlaky, confirm } = investigation
-  const times = signal.aborted || (isBriefIfFlaky && !oracle.needsRepetition) ? 0 : confirm
-  const again = await unlessCutShort(() =>
-    countRuns(plan, signatureOf(found, sides.profile), sides, { ...investigation, times }),
-  )
-  // The original run counts, too: an acknowledged commit that is lost is a proof by itself, and no two runs are the same.
-  const first = { seen: 1, of: 1, instead: [], last: undefined }
-  const runs = again ? together(first, again) : first
+  const runs = await repeated(plan, found, sides, investigation)
   if (oracle.needsRepetition && (runs.of === 1 || runs.seen < runs.of)) {
     const doubt =
       runs.of === 1
@@ -35,6 +28,31 @@ export async function concludeRun(
     return { kind: 'doubtful', because: `${found.mismatch.summary}; ${doubt}` }
   }
   return findingOf(storyOf(found, concurrent), { sides, from, plan, runs })
+}
+
+/**
+ * The original run counts, too: an acknowledged commit that is lost is a proof by itself, and no two runs are the same. A run with
+ * faults takes half a minute, so once it has shown again, the further runs get the time of a reduction.
+ */
+async function repeated(
+  plan: Plan,
+  found: FoundMismatch,
+  sides: Sides,
+  investigation: Investigation,
+): Promise<ReproductionCounts> {
+  const { signal, isBriefIfFlaky, confirm, nowMs, reduceBudgetMs } = investigation
+  const signature = signatureOf(found, sides.profile)
+  const deadlineMs = nowMs() + reduceBudgetMs
+  let runs: ReproductionCounts = { seen: 1, of: 1, instead: [], last: undefined }
+  const isEnough = () =>
+    !found.oracle.needsRepetition && (isBriefIfFlaky || (runs.seen > 1 && nowMs() > deadlineMs))
+  while (runs.of <= confirm && !signal.aborted && !isEnough()) {
+    const once = { ...investigation, times: 1 }
+    const again = await unlessCutShort(() => countRuns(plan, signature, sides, once))
+    if (!again) break
+    runs = together(runs, again)
+  }
+  return runs
 }
 
 /** The plan of the run. Where the mismatch was found by a check, the plan also sends that check, after its clients. */

@@ -55,19 +55,24 @@ export function withoutShapeOf(plan: Plan, stepIndex: number): Plan {
   return without(plan, (step) => shape !== undefined && shapeOf(step) === shape)
 }
 
-/** A plan without the writes that have all of these features. */
-export function withoutWrites(plan: Plan, features: readonly string[]): Plan {
+/** The statements of one kind, such as UPDATE, that have all of these features. */
+export interface Writes {
+  readonly kind: string
+  readonly features: readonly string[]
+}
+
+export function withoutWrites(plan: Plan, { kind, features }: Writes): Plan {
   return without(plan, (step) => {
-    const own = isWrite(step) && featuresOfCase({ ...plan, steps: [step] })
+    const own = kindOfWrite(step) === kind && featuresOfCase({ ...plan, steps: [step] })
     return own && features.every((one) => own.has(one))
   })
 }
 
-/** A CREATE is none: a server may describe every table in its own way, which says nothing of its rows. */
-export function isWrite(step: Step | undefined): boolean {
-  if (step?.kind !== 'statement') return false
-  const { sql } = step.statement
-  return !isRead(sql) && !statementKind(sql).startsWith('CREATE')
+/** Undefined for a read, and for a CREATE: a server may describe every table in its own way, which says nothing of its rows. */
+export function kindOfWrite(step: Step | undefined): string | undefined {
+  if (step?.kind !== 'statement' || isRead(step.statement.sql)) return undefined
+  const kind = statementKind(step.statement.sql)
+  return kind.startsWith('CREATE') ? undefined : kind
 }
 
 function without(plan: Plan, isWrong: (step: Step) => boolean): Plan {

@@ -307,3 +307,15 @@ test('a type that is described as another one and cannot be read in binary is on
   const unreadable = wrong('DATE', 'a value became no value', 'extended results=binary')
   expect(causesOf(unreadable, described)).toEqual([0, 0])
 })
+
+test('an error that aborts its transaction is one cause in the words of any oracle', () => {
+  const status = (text: string, change: string) => [text, { kind: 'status', change }] as const
+  const aborts = 'an error now aborts its transaction'
+  expect(
+    causesOf(
+      status('BEGIN; SELECT 0 FROM none LIMIT 1;', aborts),
+      status('BEGIN; SELECT none();', aborts),
+      status('SAVEPOINT s;', 'another state of the transaction'),
+    ),
+  ).toEqual([0, 0, 2])
+})

@@ -50,7 +50,11 @@ afterAll(async () => {
 })
 
 /** The first letter is the mismatch that is found; the process of a target dies in the given judgements. */
-async function concluded(letters: string, deaths: readonly number[], more: Partial<Investigation>) {
+async function concluded(
+  letters: string,
+  deaths: readonly number[],
+  { isConcurrent, ...more }: Partial<Investigation> & { readonly isConcurrent?: boolean },
+) {
   let disturbances = 0
   const oracle = oracleThatSees(letters, (judgement) => {
     if (deaths.includes(judgement)) disturbances += 1
@@ -64,7 +68,9 @@ async function concluded(letters: string, deaths: readonly number[], more: Parti
     },
   }
   const { plan } = parseCase('SELECT 1;', 'a.sql')
-  const trial = await tryPlan(plan, sides, [oracle], settings)
+  const asRun = await tryPlan(plan, sides, [oracle], settings)
+  const concurrent = isConcurrent ? { plan, clients: [], positions: [], leftOut: [] } : undefined
+  const trial = { ...asRun, evidence: { ...asRun.evidence, concurrent } }
   return investigate({ trial, oracle, mismatch: SEEN }, undefined, sides, {
     settings,
     oracles: [oracle],
@@ -107,4 +113,16 @@ test('beside a known fault that comes and goes, a flaky case is not reduced, and
   expect(await isReduced('xx-', false)).toBe(true)
   expect(await isReduced('xx-', true)).toBe(false)
   expect(await isReduced('xxx', true)).toBe(true)
+})
+
+test.each([
+  ['in no time', 'xxxx', { nowMs: () => 0 }, '4/4'],
+  ['slowly', 'xxxx', {}, '2/2'],
+  ['slowly, until it shows again', 'x-xx', {}, '2/3'],
+  ['beside a known fault that comes and goes', 'xxxx', { isBriefIfFlaky: true }, '1/1'],
+])('concurrent clients that are run again %s', async (_, letters, more, expected) => {
+  let ms = 0
+  const slowly = { isConcurrent: true, confirm: 3, reduceBudgetMs: 1, nowMs: () => (ms += 2) }
+  const found = await concluded(letters, [], { ...slowly, ...more })
+  expect(found.kind === 'finding' && `${found.seen}/${found.of}`).toBe(expected)
 })

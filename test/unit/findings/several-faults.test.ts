@@ -159,6 +159,19 @@ test('a BEGIN that is only ignored inside of a transaction is called the second 
   )
 })
 
+test('a conflict that is not reported is not blamed on a BEGIN that has opened its transaction', async () => {
+  const text = `
+CREATE TABLE t AS SELECT 0 AS c;
+BEGIN; UPDATE t SET c = 1;
+-- @session b
+UPDATE t SET c = 2;`
+  const swallows: Lie = (_sql, outcome) =>
+    outcome.kind === 'error' && outcome.errorClass === 'transaction'
+      ? { kind: 'done', affected: 1 }
+      : undefined
+  expect((await lookedInto(text, swallows)).diagnoses).toEqual([undefined])
+})
+
 test('a wrong answer behind a setting that is followed is not blamed on the setting', async () => {
   const text = "SET VARIABLE answer = 42; SELECT getvariable('answer');"
   const { diagnoses } = await lookedInto(
@@ -277,6 +290,28 @@ BEGIN; DELETE FROM t; ROLLBACK; SELECT count(*) FROM t;`
   )
   const { cases } = await lookedInto(text, NO_LIE, subject, [differential, state])
   expect(cases).toContainEqual(expect.stringMatching(/^(?!.*UPDATE).*ROLLBACK; SELECT/s))
+})
+
+test('an invariant stays the finding where its query is only wrong with tables', async () => {
+  const lake = '"${schema:lake}"'
+  const made = creationText({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
+  const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
+  let hasTable = false
+  const mistaken = mistakenTarget(two.honest, (sql) => {
+    hasTable ||= sql.includes('CREATE TABLE')
+    return hasTable ? QUERIES['having-ignored'].rewrite(sql) : sql
+  })
+  const reset: Target['reset'] = (scope) => {
+    hasTable = false
+    return mistaken.reset(scope)
+  }
+  const subject = { ...mistaken, reset }
+  const { cases } = await lookedInto(text, NO_LIE, subject, [
+    differential,
+    catalogInvariants,
+    state,
+  ])
+  expect(cases).toEqual([expect.stringMatching(/CREATE TABLE.*ducklake_.*asked by the oracle/s)])
 })
 
 test('a count of changed rows that is always the same is one cause, where more and where fewer are right', async () => {
