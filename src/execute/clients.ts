@@ -39,7 +39,7 @@ export async function runClients(
     place,
     events,
     failed: new AbortController(),
-    progress: new WriteProgress(specs.length),
+    progress: new WriteProgress(specs.length, place),
   }
   const running = started.map(({ session, client }) => new Running(session, around).run(client))
   await Promise.allSettled(running) // So that no client still runs when the first failure is thrown.

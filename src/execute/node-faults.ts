@@ -23,6 +23,8 @@ const DONE: Outcome = { kind: 'done', affected: undefined }
 export class NodeFaults {
   /** Whether there was any, so that a lost connection is no news. */
   hasAny = false
+  /** Whether one was of a node, and not only of connections. */
+  hasAnyOfNode = false
   private readonly toUndo = new Map<string, Set<NodeAction>>()
 
   constructor(private readonly control: NodeControl | undefined) {}
@@ -45,6 +47,7 @@ export class NodeFaults {
       )
     if (!control.actions.has(action)) return failure(`nothing is known to ${action} a node`)
     this.hasAny = true
+    this.hasAnyOfNode = true
     const undone = this.toUndo.get(node) ?? new Set()
     this.toUndo.set(node, undone)
     undone.delete(action)

@@ -14,8 +14,16 @@ const DONE: Outcome = { kind: 'done', affected: undefined }
 /** How long a cluster may take to elect a leader and to let clients write again. */
 const WRITES_WITHIN_MS = 120_000
 
-/** After this number of answers for each client since the last acknowledged write, the endpoint takes none. A commit to a lake has fifty. */
+/** After this number of answers for each client since the last acknowledged write, the endpoint may take none. A commit to a lake has fifty. */
 const ANSWERS_IN_VAIN_MAX = 200
+
+/** How long an endpoint whose nodes are all up may refuse every write: it may still hold the locks of a connection that was cut. */
+const REFUSING_NS_MAX = 30_000_000_000n
+
+interface Circumstances {
+  readonly nowNs: () => bigint
+  readonly faults: { readonly hasAnyOfNode: boolean }
+}
 
 /** Counts the writes of clients that run at once, for those that wait for them. */
 export class WriteProgress {
@@ -25,10 +33,12 @@ export class WriteProgress {
   private readonly decisive = new DecisiveStatements()
   private readonly waiting = new Set<Waiting>()
   private answers = 0
-  /** Whether somebody has got all the writes that it waited for. After that a pause may be an election. */
-  private isWriting = false
+  private acknowledgedNs: bigint | undefined
 
-  constructor(private clients: number) {}
+  constructor(
+    private clients: number,
+    private readonly around: Circumstances,
+  ) {}
 
   /** Resolves with an error where the other clients end before, cannot write at all, or write nothing for too long. */
   until({ writes, count }: { readonly writes: Waiting['writes']; readonly count: number }) {
@@ -61,8 +71,9 @@ export class WriteProgress {
     this.answers += 1
     if (this.writing.delete(session) && reply.outcomes.every(isSuccess)) {
       this.answers = 0
+      this.acknowledgedNs = this.around.nowNs()
       this.count('acknowledged')
-    } else if (!this.isWriting && this.answers > ANSWERS_IN_VAIN_MAX * this.clients)
+    } else if (this.answers > ANSWERS_IN_VAIN_MAX * this.clients && !this.mayRecover)
       for (const { end } of this.waiting) end(failure('the endpoint acknowledges no write'))
   }
 
@@ -71,13 +82,17 @@ export class WriteProgress {
     this.endIfAlone()
   }
 
+  private get mayRecover(): boolean {
+    const { nowNs, faults } = this.around
+    if (this.acknowledgedNs === undefined) return false
+    return faults.hasAnyOfNode || nowNs() - this.acknowledgedNs < REFUSING_NS_MAX
+  }
+
   private count(writes: Waiting['writes']): void {
     for (const one of this.waiting) {
       if (one.writes !== writes) continue
       one.left -= 1
-      if (one.left > 0) continue
-      this.isWriting ||= writes === 'acknowledged'
-      one.end(DONE)
+      if (one.left === 0) one.end(DONE)
     }
   }
 
