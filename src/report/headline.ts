@@ -175,16 +175,24 @@ function withDelivery(finding: Headlined): string {
 
 function atStatement(finding: Headlined): string {
   const text = statementOf(finding)
-  const { steps = [], mismatch } = finding
-  // A query that only reads a table shows what the statement before it has done.
+  // A query that only reads a table shows what has happened before it.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text)
-  const before = isPlain && steps[(mismatch.stepIndex ?? 0) - 1]?.text
-  const after =
-    before && !before.startsWith('--') && statementKind(before) !== 'SELECT'
-      ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}`
-      : ''
+  const before = isPlain && historyOf(finding)
+  const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const shown = text || (stepOf(finding) && 'an empty statement')
   return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${withDelivery(finding)}${after}` : ''
+}
+
+const OF_SESSION = /^-- (\w+ session \S+)$/
+
+/** The statement before the mismatch. Where that is the opening of a session, the kinds of all steps but those that create. */
+function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
+  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(({ text }) => text)
+  const last = before.at(-1)
+  if (last === undefined || statementKind(last) === 'SELECT') return undefined
+  if (!OF_SESSION.test(last)) return last
+  const kinds = before.map((text) => OF_SESSION.exec(text)?.[1] ?? statementKind(text))
+  return kinds.filter((kind) => !kind.startsWith('CREATE')).join(', ')
 }
 
 /** The types that the finding is about, where other findings have the same cause. */

@@ -9,6 +9,7 @@ import { isTextual } from '../../types/opaque-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../../values/canonical-tree.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { simplerTypes } from '../../values/simpler-types.js'
+import { culprit } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
 /** The most values for which queries are made. */
@@ -16,6 +17,8 @@ const VALUES_MAX = 8
 
 /** Where a query is not answered, any of its values may be the reason. Those that are none are answered at once. */
 const UNANSWERED_VALUES_MAX = 150
+
+const SCALAR_LITERAL = /'[\w .:+-]*'::[A-Z_]+(?: WITH TIME ZONE)?(?=[,)]|$)/g
 
 /**
  * Queries that only select a value that was wrong, the simplest first. Values inside of a nested value come before the
@@ -29,8 +32,13 @@ export function literalQueries(
   types: Profile['types'],
 ): readonly string[] {
   const values = valuesOf(evidence, mismatch, types)
+  // The reference may have an answer that cannot be read. Then the statement's text says what is in it.
+  const written = () => culprit(mismatch, evidence.plan).match(SCALAR_LITERAL) ?? []
   const found = isUnanswered(mismatch)
-    ? [...new Set(values.map(literal))].slice(0, UNANSWERED_VALUES_MAX)
+    ? [...new Set(values.length > 0 ? values.map(literal) : written())].slice(
+        0,
+        UNANSWERED_VALUES_MAX,
+      )
     : values.slice(0, VALUES_MAX).flatMap(literals)
   return [...new Set(found)].map((text) => `SELECT ${text}`)
 }

@@ -66,7 +66,8 @@ export async function tryTemplates(
 function wayOf({ trial: { evidence }, mismatch }: FoundMismatch, { types }: Profile): string {
   const { how } = differencePattern(evidence, mismatch, types)
   // A nested value is lost or unreadable where one of its parts is, whichever that is.
-  const way = isUnreadable(how) ? 'unreadable' : how.replace(/^.* became NULL$/, 'NULL')
+  const lost = isUnreadable(how) ? 'unreadable' : how.replace(/^.* became NULL$/, 'NULL')
+  const way = lost.replace('where error not-sent', 'where rows')
   return [mismatch.mismatch, way, ...errorsAt(evidence, mismatch)].join('\n')
 }
 
@@ -76,7 +77,9 @@ const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }
 function errorsAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch) {
   const outcomes = [reference, subject].flatMap(({ records }) => records[stepIndex]?.outcomes ?? [])
   return outcomes.flatMap((outcome) =>
-    outcome.kind === 'error' ? [messageTemplate(outcome.message, NO_NAMES)] : [],
+    outcome.kind === 'error' && outcome.errorClass !== 'not-sent'
+      ? [messageTemplate(outcome.message, NO_NAMES)]
+      : [],
   )
 }
 

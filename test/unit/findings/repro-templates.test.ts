@@ -259,3 +259,18 @@ test.each([
 ])('%s of %s in simpler types', (cell, type, simpler) => {
   expect(simplerTypes(cell, type).map((value) => `${value.cell} ${value.type}`)).toEqual(simpler)
 })
+
+test('a value that is never answered is found in the text, where the answer of the reference cannot be read', async () => {
+  const sql =
+    "SELECT * FROM (VALUES ('00:00:00'::TIME_NS, '12:00:00'::TIME), (NULL, '24:00:00'::TIME))"
+  const { statements } = await simplestOf(planOf(statement(sql)), (sent) => {
+    const right: Outcome = sent.sql.includes('TIME_NS')
+      ? { kind: 'error', errorClass: 'not-sent', message: 'it cannot be read' }
+      : rows(['TIME', '12:00:00.000000'])
+    return [
+      right,
+      sent.sql.includes('24:00') ? { kind: 'unknown', reason: 'timeout', detail: '' } : right,
+    ]
+  })
+  expect(statements).toEqual(["simple SELECT '24:00:00'::TIME"])
+})

@@ -112,11 +112,16 @@ test('a wrong value stands before its statement, which may be cut', () => {
   )
 })
 
-test('an empty statement is named without a driver, and the opening of a session is no statement', () => {
+test('an empty statement is named without a driver, too', () => {
   expect(headline({ mismatch: 'hang' }, {})).toBe('no answer comes at an empty statement')
-  const sides = { session: 'a', reference: '', subject: '' }
-  const steps = ['-- open session a', 'SELECT 0 FROM t'].map((text) => ({ ...sides, text }))
-  expect(headline({ mismatch: 'hang', stepIndex: 1 }, {}, { steps })).toBe(
-    'no answer comes at SELECT 0 FROM t',
+})
+
+test('a query in a session that was just opened is named with all that came before', () => {
+  const steps = [
+    ...['CREATE TABLE t (c INTEGER)', 'BEGIN', 'INSERT INTO t VALUES (0)'],
+    ...['-- close session a', '-- open session a', 'SELECT 0 FROM t'],
+  ].map((text) => ({ session: 'a', reference: '', subject: '', text }))
+  expect(headline({ mismatch: 'order', stepIndex: 5 }, {}, { steps })).toBe(
+    'the rows come in the wrong order at SELECT 0 FROM t after BEGIN, INSERT, close session a, open session a',
   )
 })
