@@ -93,17 +93,17 @@ export const UNREDUCED = 'unreduced'
 /** What the server does wrong, as far as a smallest case says more than its features. */
 export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
   const diagnosed = diagnosis === UNSENT ? unsent(plan, key) : diagnosis
-  return [diagnosed, ...valueFaults(plan, key), specialValueOf(plan, key)]
+  return [diagnosed, ...valueFaults(plan, key), ...specialValuesOf(plan, key)]
 }
 
-/** A value that takes code of its own, in any type that has it and inside of any list. */
-function specialValueOf(plan: Plan, key: DifferenceKey): Look {
-  if (key.kind !== 'value' || !selectsValue(plan, key)) return undefined
+/** Values that take code of their own, in any type that has them and inside of any list. */
+function specialValuesOf(plan: Plan, key: DifferenceKey): readonly Look[] {
+  if (key.kind !== 'value' || !selectsValue(plan, key)) return []
   const { sql = '' } = statementsOf(plan)[0] ?? {}
-  const quoted = sql.slice(sql.indexOf("'") + 1, sql.lastIndexOf("'") + 1)
+  const quoted = sql.slice(sql.indexOf("'") + 1, sql.lastIndexOf("'") + 1).toLowerCase()
   // A list that was not reduced may have a NULL beside the value that matters.
-  const [word] = /\b(?:inf|infinity|nan)\b/i.exec(quoted) ?? /\bnull\b/i.exec(quoted) ?? []
-  return word && `the value ${word.toLowerCase()}`
+  const words = quoted.match(/\b(?:inf|infinity|nan)\b/g) ?? quoted.match(/\bnull\b/) ?? []
+  return words.map((word) => `the value ${word}`)
 }
 
 /** What is the same of a difference in all the forms that it takes; undefined where its kind has no such thing. */
@@ -129,6 +129,8 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   // A row with one wrong length is unreadable in whichever way its other bytes make it. NoData describes a statement without rows.
   protocol: ({ shows }) =>
     MISCOUNTED.test(shows) ? 'a wrong length' : shows.replace("'n'", "'T'"),
+  // In a text of several statements, `shows` may be of another one than that with the error.
+  'error-class': ({ fault }) => fault,
   // Several oracles notice that an error aborts its transaction, each in its own words.
   status: ({ change }) => change?.startsWith('an error ') && change,
 }

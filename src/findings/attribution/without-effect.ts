@@ -13,8 +13,6 @@ const TRIED_MAX = 5
 /** A smallest case has one row, so any fault in these would look as if the whole statement had no effect. */
 const OF_ROWS = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
 
-const OF_ERRORS = ['outcome', 'error-class']
-
 /**
  * Says which earlier statement has had no effect on the subject, such as SET or ROLLBACK: without it, the reference
  * answers as the subject did. Such a fault looks different in every statement that shows it.
@@ -26,7 +24,7 @@ export async function statementWithoutEffect(
 ): Promise<string | undefined> {
   const { plan } = evidence
   // A tag or the state of a transaction says nothing of what the statements before it have done.
-  const showsEffect = gravityOf(mismatch) <= gravityOf('value') || OF_ERRORS.includes(mismatch)
+  const showsEffect = gravityOf(mismatch) <= gravityOf('value') || mismatch === 'outcome'
   if (!showsEffect || isAbsent(reference.facts) || stepIndex === undefined) return undefined
   const acting = plan.steps
     .slice(0, stepIndex)

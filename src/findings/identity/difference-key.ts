@@ -161,7 +161,8 @@ export function constantFault({
   fault,
   change = '',
 }: Pick<DifferenceKey, 'kind' | 'shows' | 'fault' | 'change'>) {
-  if (fault !== undefined) return fault && `* became ${fault}`
+  if (kind === 'value' || kind === 'protocol' || kind === 'affected-rows')
+    return fault && `* became ${fault}`
   // Of several statements in one text not all are answered.
   if (kind === 'outcome' && shows.startsWith('nothing where ')) return 'nothing where * was right'
   // A message without a name in it says the same wherever it comes.

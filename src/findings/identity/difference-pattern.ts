@@ -71,7 +71,12 @@ export function differencePattern(
     case 'tag':
       return plain(`${lastLine(mismatch.reference)} became ${lastLine(mismatch.subject)}`)
     case 'error-class':
-      return aboutSqlstates(mismatch) ?? plain(answers(evidence, mismatch))
+      return (
+        aboutSqlstates(mismatch) ?? {
+          ...plain(answers(evidence, mismatch)),
+          ...(mismatch.summary.startsWith('SQLSTATE ') && { fault: 'a wrong SQLSTATE' }),
+        }
+      )
     case 'outcome':
     case 'crash':
     case 'hang':

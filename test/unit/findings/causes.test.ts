@@ -319,3 +319,15 @@ test('an error that aborts its transaction is one cause in the words of any orac
     ),
   ).toEqual([0, 0, 2])
 })
+
+test('a wrong SQLSTATE is one cause, whatever else differs in its text', () => {
+  const wrongCode = (text: string) =>
+    [text, { kind: 'error-class', fault: 'a wrong SQLSTATE' }] as const
+  expect(causesOf(wrongCode('SELECT 0 FROM none;'), wrongCode('BEGIN; COMMIT;'))).toEqual([0, 0])
+})
+
+test('a list that was not reduced has the cause of any special value in it', () => {
+  const value = (text: string, type: string) =>
+    [`SELECT '${text}'::${type};`, { types: [type] }] as const
+  expect(causesOf(value('inf', 'DOUBLE'), value('[nan, inf]', 'FLOAT[]'))).toEqual([0, 0])
+})

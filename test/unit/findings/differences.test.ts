@@ -189,6 +189,28 @@ test('one wrong way to send is one known difference for both oracles, and anothe
   })
 })
 
+test('an answer in the wrong format is no second difference beside the other ways to send it', () => {
+  const ways = (['simple', 'extended'] as const).map((delivery) =>
+    statement('SELECT i FROM t', { delivery, same: 'q' }),
+  )
+  const sent = (format?: 'binary'): Outcome => ({
+    kind: 'rows',
+    columns: [{ name: 'i', type: { kind: 'pg', oid: 23, modifier: -1, format } }],
+    rows: [['1']],
+  })
+  const evidence = evidenceOf(
+    { answers: ways.map(() => ({ outcomes: [row(['i INTEGER'], ['1'])] })) },
+    { answers: [sent(), sent('binary')].map((one) => ({ outcomes: [one] })) },
+    ways,
+  )
+  expect(wire.judge(evidence, duckdb)).toMatchObject({ mismatch: 'value' })
+  const match = 'oracle=differential kind=protocol skeleton="SELECT i1 FROM i2"'
+  expect(look(evidence, [match], [differential, wire])).toMatchObject({
+    hits: ['k0 differential protocol 1'],
+    unknown: undefined,
+  })
+})
+
 test('a read of which all is known is not sent; anything that may show something else is', () => {
   const sql = ['SELECT 1 AS i', 'DELETE FROM t', 'SELECT 2 AS j', 'SELECT max(i) FROM t']
   const steps = sql.map(
