@@ -266,7 +266,7 @@ const DRIVER_HINT =
   '`-- @driver pgjdbc 42.7.15 {"DateStyle":"ISO"}`: a name, and what it says at start-up'
 const CLIENT_HINT = '`-- @client a ducklake-writer {"seed":7}`: a session, a program, its arguments'
 const DELIVERY_HINT =
-  '`-- @delivery simple|extended|prepared|pipeline|copy`, and behind it results=binary, params=binary, fetch=2, ...'
+  '`-- @delivery simple|extended|prepared|pipeline|copy`, and behind it results=binary, params=binary, fetch=2, messages=PDHBE, ...'
 const PARAMS_HINT =
   "`-- @params DECIMAL(18,2) '1.50', INTEGER NULL`: a type and a quoted value each"
 const POSTGRES_HINT =

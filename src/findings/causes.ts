@@ -1,16 +1,14 @@
 import { type Plan, statementsOf } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
-import { featuresOfCase, tellingIn } from './identity/case-features.js'
+import { featuresOfCase, tellingIn, withoutTypes } from './identity/case-features.js'
 import {
   type DifferenceKey,
   formOf,
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
-import type { MismatchTrial } from './investigate/candidates.js'
 import type { Finding } from './investigate/finding.js'
-import { kindOfWrite, type Writes } from './investigate/wrong-write.js'
 import {
   alwaysOf,
   atSight,
@@ -21,7 +19,6 @@ import {
   isUnsent,
   type Look,
   mannerOf,
-  OF_CONTENTS,
   selectsValue,
   silenceOf,
   symptomsOf,
@@ -48,20 +45,12 @@ type Features = ReadonlySet<string>
 const NOTHING: Features = new Set()
 const FLEETING: Features = new Set(['fleeting'])
 
-/** A cause that leaves wrong data, which later statements only show. */
-interface WrongWrite extends Writes {
-  readonly id: string
-  /** What a case must have for it. */
-  readonly needs: readonly string[]
-}
-
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
  * same thing: it explains a difference that has this look, in statements that have these features.
  */
 export class Causes {
   private readonly rules = new Map<string, { readonly id: string; readonly needs: Features }[]>()
-  private readonly writes: WrongWrite[] = []
   private readonly inARow = new Map<string, { readonly id: string; readonly times: number }>()
 
   /**
@@ -83,19 +72,6 @@ export class Causes {
     const id = this.find(valueFaults(plan, key), features)
     if (id !== undefined && selectsValue(plan, key)) this.explainByFeatures(id, plan, key)
     return id
-  }
-
-  /** A known cause that leaves wrong data, and that finds all that it needs in the steps up to a mismatch. */
-  writeBefore(key: DifferenceKey, { trial, mismatch }: MismatchTrial): WrongWrite | undefined {
-    const { plan, concurrent } = trial.evidence
-    const readsData = familyOf(key) === OF_CONTENTS && plan.steps.length > 1
-    if (this.writes.length === 0 || !readsData || concurrent) return undefined
-    const steps = plan.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
-    const features = featuresOfCase({ ...plan, steps })
-    const kinds = new Set(steps.map(kindOfWrite))
-    return this.writes.find(
-      ({ kind, needs }) => kinds.has(kind) && needs.every((one) => features.has(one)),
-    )
   }
 
   /** Whether a cause is known that comes and goes, and that any such difference of this family will be counted under. */
@@ -152,20 +128,6 @@ export class Causes {
       )
     if (!isFleeting(finding)) this.explainByFeatures(id, plan, key, id === finding.id)
     return id
-  }
-
-  /** This step of the smallest case of a finding has left wrong data. Ignored for a cause that was not added here. */
-  addWrite(id: string, finding: FoundCase, stepIndex: number): void {
-    const { reduction } = finding
-    const { plan } = finding.case
-    const kind = kindOfWrite(plan.steps[stepIndex])
-    // In a flaky case, the step is there by chance.
-    if (!this.rules.has(id) || kind === undefined || finding.status === 'flaky') return
-    const from = (first: number) =>
-      featuresOfCase({ ...plan, steps: plan.steps.slice(first, stepIndex + 1) })
-    const features = withoutTypes(from(stepIndex))
-    const needs = reduction?.minimal ? tellingIn(from(0)) : features
-    this.writes.push({ id, needs, kind, features })
   }
 
   /** What was seen and cannot be run again explains all that looks like it. */
@@ -252,10 +214,6 @@ function featuresOf(finding: FoundCase, fromStep = 0): Features {
   const all = featuresOfCase({ ...plan, steps: plan.steps.slice(fromStep) })
   if (finding.reduction?.minimal !== false) return all
   return new Set([...withoutTypes(all), UNREDUCED])
-}
-
-function withoutTypes(features: Features): readonly string[] {
-  return tellingIn(features).filter((one) => !one.startsWith('type:'))
 }
 
 /** A flaky or concurrent case is seldom reduced to its end, and its mismatch is in another statement each time. */

@@ -78,12 +78,13 @@ export class FindingsLog implements FindingsRecord {
       this.emit(event)
   }
 
-  again(id: string, { difference, trial, from }: SeenDifference): void {
+  again(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
     const { workload, index } = from
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
-    const shows = isOfOneValue(key) && !isOfAnyStatement(key) ? waysOf(key) : key.shows
+    const ways = isOfOneValue(key) && !isOfAnyStatement(key) ? waysOf(key) : key.shows
+    const shows = isConsequence ? undefined : ways
     if (this.isFirst(`${id} ${shows} ${answers}`, from))
       this.emit({ type: 'finding-seen', id, workload, index, shows, answers })
   }

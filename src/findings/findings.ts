@@ -18,8 +18,10 @@ import { culprit } from './identity/signature.js'
 import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
+import type { WrongWrite } from './investigate/wrong-write.js'
 import { Investigator, type InvestigatorPlace } from './investigator.js'
 import { firstLate, lateAnswers } from './late-answers.js'
+import { familyOf, OF_CONTENTS } from './looks.js'
 import { Losses } from './losses.js'
 import { Queue, type WaitingDifference } from './queue.js'
 import { recordedCauses } from './recorded-causes.js'
@@ -40,7 +42,10 @@ export interface FindingsOptions extends Investigation {
 }
 
 /** A difference and where it was seen. */
-export type SeenDifference = Pick<WaitingDifference, 'difference' | 'trial' | 'from'>
+export interface SeenDifference extends Pick<WaitingDifference, 'difference' | 'trial' | 'from'> {
+  /** It only reads what its cause has left, so its types say nothing of how far that reaches. */
+  readonly isConsequence?: boolean
+}
 
 /** What is written down about the differences of a run, as soon as it is known. */
 export interface FindingsRecord {
@@ -65,6 +70,7 @@ export class Findings {
   private readonly causes = new Causes()
   /** Causes of findings that do not count. They explain little: where one of them reaches further now, a change has done that. */
   private readonly elsewhere = new Causes()
+  private readonly writes: WrongWrite[] = []
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
@@ -266,18 +272,31 @@ export class Findings {
   }
 
   private lookInto(waiting: WaitingDifference): Promise<void> {
-    const { sides, options, causes, queue, record } = this
+    const { sides, options, causes, writes } = this
     const { from } = waiting
     const place: InvestigatorPlace = {
-      ...{ sides, known: options.known, causes, queue, origin: this.originOf(from) },
+      ...{ sides, known: options.known, causes, writes, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from),
       recognises: (trial) => this.recognises(trial, from),
-      explained: (cause, told) =>
-        told ? record.finding(told, cause, waiting) : record.again(cause, waiting),
+      follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
+      tell: (cause, told) => this.record.finding(told, cause, waiting),
       conclude: (result) => this.conclude(waiting, result),
     }
     const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
     return new Investigator(waiting, place, { ...options, settings }).run()
+  }
+
+  /** Their answers are written down, and that of the end state behind them, so that accepting the cause accepts these, too. */
+  private follows(cause: string, seen: Pick<SeenDifference, 'trial' | 'from'>, fromStep: number) {
+    const { trial } = seen
+    const verdicts = trial.verdicts.filter(({ oracle }) => oracle.readsState)
+    const all = [trial, { ...trial, verdicts }].flatMap((one) => this.differencesIn(one).all)
+    for (const difference of all) {
+      const { known, key, mismatch } = difference
+      if (!known && familyOf(key) === OF_CONTENTS && (mismatch.stepIndex ?? fromStep) >= fromStep)
+        this.record.again(cause, { ...seen, difference, isConsequence: true })
+    }
+    this.queue.forget(seen, fromStep)
   }
 
   private conclude(

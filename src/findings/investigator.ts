@@ -1,6 +1,6 @@
-import { isDeepStrictEqual } from 'node:util'
 import { gravityOf } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
+import { elsewhereText } from '../report/findings.js'
 import { mismatchOf, type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
@@ -19,12 +19,13 @@ import { oneAfterAnother } from './investigate/one-after-another.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
 import {
   hasWrongData,
+  WrongWrite,
   withoutShapeOf,
-  withoutWrites,
   wrongWriteIn,
 } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
-import type { Queue, WaitingDifference } from './queue.js'
+import { familyOf, OF_CONTENTS } from './looks.js'
+import type { WaitingDifference } from './queue.js'
 
 /**
  * So many times the usual budget is there to make a case smaller that may show an accepted difference: it is recognised only by
@@ -37,15 +38,18 @@ export interface InvestigatorPlace {
   readonly sides: Sides
   readonly known: KnownDifferences
   readonly causes: Causes
-  readonly queue: Queue
+  /** The causes that leave wrong data. The investigator adds those that it finds. */
+  readonly writes: WrongWrite[]
   /** The case that a finding names as its origin. */
   readonly origin: CaseId | undefined
   /** Takes a further trial of the case, with whatever it shows. */
   readonly consider: (trial: Trial) => Promise<unknown>
   /** Whether all that a further trial shows is accepted or explained. */
   readonly recognises: (trial: Trial) => boolean
-  /** Counts the difference with an earlier cause. `told` is what there is to say about it all the same. */
-  readonly explained: (cause: string, told?: Finding) => void
+  /** Counts the wrong rows of a trial, from a step on, with the cause that has left wrong data there. */
+  readonly follows: (cause: string, trial: Trial, fromStep: number) => void
+  /** Reports the difference as it was seen, beside its cause. */
+  readonly tell: (cause: string, told: Finding) => void
   /** Takes the result. Gives the id of its cause, where it is a finding that may explain others. */
   readonly conclude: (result: InvestigationResult) => string | undefined
 }
@@ -108,37 +112,42 @@ export class Investigator {
   private async followsFromWrite(inTurn: MismatchTrial): Promise<boolean> {
     const { place, waiting, investigation } = this
     const { sides } = place
-    const write = place.causes.writeBefore(waiting.difference.key, inTurn)
+    const { plan, concurrent } = inTurn.trial.evidence
+    const readsData = familyOf(waiting.difference.key) === OF_CONTENTS && plan.steps.length > 1
+    const write = readsData && !concurrent && place.writes.find((one) => one.isBefore(inTurn))
     if (!write || !(await this.reached(() => hasWrongData(inTurn, sides, investigation))))
       return false
     // The worst that clients have suffered, such as a lost commit, is worth telling and needs no further run.
     const isTold = waiting.trial.evidence.concurrent && gravityOf(waiting.difference.key.kind) === 0
     const brief = { ...investigation, isBriefIfFlaky: true }
     const told = isTold ? await investigate(this.found, place.origin, sides, brief) : undefined
-    place.explained(write.id, told?.kind === 'finding' ? told : undefined)
-    place.queue.forget(waiting, waiting.difference.mismatch.stepIndex)
-    const { plan } = inTurn.trial.evidence
-    const rest = withoutWrites(plan, write)
-    if (!isDeepStrictEqual(rest, plan)) await this.goOnWith(rest)
+    if (told?.kind === 'finding') place.tell(write.cause, told)
+    place.follows(write.cause, waiting.trial, waiting.difference.mismatch.stepIndex ?? 0)
+    await place.consider(await this.tried(write.leftOutOf(plan)))
     return true
   }
 
   /** Every query that reads what a wrong write has left differs. So the write is remembered, and the case runs without it. */
   private async lookBehind(finding: Finding, cause: string): Promise<void> {
     const { place, found, investigation } = this
-    const needed = await wrongWriteIn(finding, place.sides, investigation)
-    if (needed !== undefined) place.causes.addWrite(cause, finding, needed)
+    // In a flaky case the write is there by chance. What a baseline shows as well must not explain what a change has broken.
+    const explains = finding.status === 'confirmed' && !elsewhereText({ ...finding.attribution })
+    const needed = explains ? await wrongWriteIn(finding, place.sides, investigation) : undefined
+    if (needed !== undefined) {
+      place.writes.push(new WrongWrite(cause, finding, needed))
+      place.follows(cause, await this.tried(finding.case.plan), needed)
+    }
     const { stepIndex = 0 } = found.mismatch
     const write = stepIndex > 0 ? await wrongWriteIn(found, place.sides, investigation) : undefined
     // Behind a write that differs itself, the rest of the case is run anyway.
     if (write === undefined || write === stepIndex) return
-    place.queue.forget(found, write)
-    await this.goOnWith(withoutShapeOf(found.trial.evidence.plan, write))
+    place.follows(cause, found.trial, write)
+    await place.consider(await this.tried(withoutShapeOf(found.trial.evidence.plan, write)))
   }
 
-  private async goOnWith(rest: Plan): Promise<void> {
+  private tried(plan: Plan): Promise<Trial> {
     const { oracles, settings } = this.investigation
-    await this.place.consider(await tryPlan(rest, this.place.sides, oracles, settings))
+    return tryPlan(plan, this.place.sides, oracles, settings)
   }
 
   private reached<T>(act: () => Promise<T>): Promise<T> {

@@ -121,6 +121,8 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   protocol: (finding) => {
     const { summary, subject } = finding.mismatch
+    // A format may be wrong for one type or one delivery only.
+    if (subject === 'text' || subject === 'binary') return `${summary}${atStatement(finding)}`
     // A message that can be read may still say something wrong.
     if (!subject.includes('bytes ')) return undefined
     const kind = statementKind(statementOf(finding))

@@ -48,6 +48,11 @@ export function tellingIn(features: ReadonlySet<string>): readonly string[] {
   return [...features].filter((one) => !FOR_ROWS.test(one))
 }
 
+/** The telling features but the types, which a case that was not reduced has by chance. */
+export function withoutTypes(features: ReadonlySet<string>): readonly string[] {
+  return tellingIn(features).filter((one) => !one.startsWith('type:'))
+}
+
 /** `WITH TIME ZONE` is part of a type, and no clause. */
 function isNoWordOfType(_: Token, at: number, all: readonly Token[]): boolean {
   const around = all.slice(Math.max(at - 2, 0), at + 3).map(({ text }) => text.toUpperCase())

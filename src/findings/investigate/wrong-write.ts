@@ -2,8 +2,9 @@ import type { Plan, Step } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
-import { featuresOfCase } from '../identity/case-features.js'
+import { featuresOfCase, tellingIn, withoutTypes } from '../identity/case-features.js'
 import type { MismatchTrial } from './candidates.js'
+import type { Finding } from './finding.js'
 import type { Investigation } from './investigate.js'
 
 /** Whether the subject has other data than the reference once the statement of a mismatch has run. */
@@ -55,21 +56,49 @@ export function withoutShapeOf(plan: Plan, stepIndex: number): Plan {
   return without(plan, (step) => shape !== undefined && shapeOf(step) === shape)
 }
 
-/** The statements of one kind, such as UPDATE, that have all of these features. */
-export interface Writes {
-  readonly kind: string
-  readonly features: readonly string[]
-}
+/** A cause that leaves wrong data, which later statements only show. */
+export class WrongWrite {
+  private readonly kind: string | undefined
+  /** Those of the write itself, without types. */
+  private readonly features: readonly string[]
+  /** The types that the smallest case needs, which are often those of a table. */
+  private readonly types: readonly string[]
 
-export function withoutWrites(plan: Plan, { kind, features }: Writes): Plan {
-  return without(plan, (step) => {
-    const own = kindOfWrite(step) === kind && featuresOfCase({ ...plan, steps: [step] })
-    return own && features.every((one) => own.has(one))
-  })
+  /** `stepIndex` is the write in the smallest case of the finding. */
+  constructor(
+    readonly cause: string,
+    { case: { plan }, reduction }: Finding,
+    stepIndex: number,
+  ) {
+    const upTo = plan.steps.slice(0, stepIndex + 1)
+    const all = reduction?.minimal ? tellingIn(featuresOfCase({ ...plan, steps: upTo })) : []
+    this.kind = kindOfWrite(upTo.at(-1))
+    this.features = withoutTypes(featuresOfCase({ ...plan, steps: upTo.slice(-1) }))
+    this.types = all.filter((one) => one.startsWith('type:'))
+  }
+
+  /** Whether such a write is among the steps up to a mismatch. */
+  isBefore({ trial, mismatch: { stepIndex = Infinity } }: MismatchTrial): boolean {
+    const { plan } = trial.evidence
+    const steps = plan.steps.slice(0, stepIndex + 1)
+    if (!steps.some((step) => this.isLike(step, plan))) return false
+    const features = featuresOfCase({ ...plan, steps })
+    return this.types.every((one) => features.has(one))
+  }
+
+  leftOutOf(plan: Plan): Plan {
+    return without(plan, (step) => this.isLike(step, plan))
+  }
+
+  private isLike(step: Step, plan: Plan): boolean {
+    if (this.kind === undefined || kindOfWrite(step) !== this.kind) return false
+    const own = featuresOfCase({ ...plan, steps: [step] })
+    return this.features.every((one) => own.has(one))
+  }
 }
 
 /** Undefined for a read, and for a CREATE: a server may describe every table in its own way, which says nothing of its rows. */
-export function kindOfWrite(step: Step | undefined): string | undefined {
+function kindOfWrite(step: Step | undefined): string | undefined {
   if (step?.kind !== 'statement' || isRead(step.statement.sql)) return undefined
   const kind = statementKind(step.statement.sql)
   return kind.startsWith('CREATE') ? undefined : kind

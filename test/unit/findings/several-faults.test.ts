@@ -292,6 +292,18 @@ BEGIN; DELETE FROM t; ROLLBACK; SELECT count(*) FROM t;`
   expect(cases).toContainEqual(expect.stringMatching(/^(?!.*UPDATE).*ROLLBACK; SELECT/s))
 })
 
+test('wrong data from another UPDATE are looked into, also where a query has the operator of the first', async () => {
+  const text = `${COUNTER}
+UPDATE t SET c = c + 1; SELECT c FROM t;
+CREATE TABLE u (a INTEGER, s VARCHAR); INSERT INTO u VALUES (0, 'old');
+UPDATE u SET s = upper(s); SELECT a + 1, s FROM u;`
+  const subject = mistakenTarget(countsTwice(two.honest), (sql) =>
+    sql.replace('= upper(', '= lower('),
+  )
+  const { cases, causes } = await lookedInto(text, NO_LIE, subject, [differential, state])
+  expect([cases.at(-1), causes]).toEqual([expect.stringContaining('upper('), 2])
+})
+
 test('an invariant stays the finding where its query is only wrong with tables', async () => {
   const lake = '"${schema:lake}"'
   const made = creationText({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)

@@ -125,3 +125,10 @@ test('a query in a session that was just opened is named with all that came befo
     'the rows come in the wrong order at SELECT 0 FROM t after BEGIN, INSERT, close session a, open session a',
   )
 })
+
+test('a wrong format names the statement and its delivery', () => {
+  const mismatch = { mismatch: 'protocol', summary: 'results come as text', subject: 'text' }
+  expect(headline(mismatch, { text: 'SELECT 1.50', delivery: 'extended results=binary' })).toBe(
+    'results come as text at SELECT 1.50 with the delivery extended results=binary',
+  )
+})
