@@ -1,5 +1,5 @@
 import { gravityOf } from '../../model/gravity.js'
-import type { History } from '../../model/history.js'
+import type { History, StepRecord } from '../../model/history.js'
 import { statement } from '../../model/statement.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -43,6 +43,9 @@ export async function statementWithoutEffect(
     const records = evidence.reference.records.with(stepIndex, answer)
     const asIf = { ...evidence, reference: { ...evidence.reference, records } }
     if (oracle.judge(asIf, profile).kind !== 'agree') continue
+    // Two errors of one class may say the opposite: that there is no transaction, and that it is aborted.
+    const [right, said] = [answer, evidence.subject.records[stepIndex]].map(errorIn)
+    if (right !== undefined && !said?.includes(right)) continue
     const kind = statementKind(step.statement.sql)
     const isSecond = acting.some(
       (one) =>
@@ -60,4 +63,11 @@ function opensTransaction({ records }: History, at: number): boolean {
   const { session, status } = records[at] ?? {}
   const before = records.slice(0, at).findLast((one) => one.session === session)
   return status === 'T' && (before?.status ?? 'I') === 'I'
+}
+
+/** The first line of the error, without its class, which a server may put in its own words. */
+function errorIn(record: StepRecord | undefined): string | undefined {
+  const outcome = record?.outcomes.at(-1)
+  if (outcome?.kind !== 'error') return undefined
+  return outcome.message.split('\n', 1)[0]?.replace(/^[\w ]+ Error: /, '')
 }

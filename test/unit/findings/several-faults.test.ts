@@ -172,6 +172,27 @@ UPDATE t SET c = 2;`
   expect((await lookedInto(text, swallows)).diagnoses).toEqual([undefined])
 })
 
+test('an error at ROLLBACK is blamed on the BEGIN only where it is the error of a missing transaction', async () => {
+  const diagnosesWith = async (message: string) => {
+    const deaf = mistakenTarget(two.honest, (sql) => sql.replace('BEGIN', 'RESET VARIABLE other'))
+    const lie: Lie = (_sql, outcome) =>
+      outcome.kind === 'error' ? { ...outcome, message: message || outcome.message } : undefined
+    const subject = lyingTarget(deaf, lie)
+    const sides = {
+      reference: two.reference,
+      subject,
+      profile: { ...duckdb, status: 'untold' },
+    } as const
+    const { plan } = parseCase('BEGIN; ROLLBACK;', 'a.sql')
+    const trial = await tryPlan(plan, sides, [differential], two.settings)
+    const found = mismatchOf(trial)
+    expect(found?.mismatch).toMatchObject({ mismatch: 'outcome', stepIndex: 1 })
+    return found && statementWithoutEffect({ trial, ...found }, sides, two.settings)
+  }
+  expect(await diagnosesWith('')).toBe('an earlier BEGIN has no effect')
+  expect(await diagnosesWith('Current transaction is aborted')).toBeUndefined()
+})
+
 test('a wrong answer behind a setting that is followed is not blamed on the setting', async () => {
   const text = "SET VARIABLE answer = 42; SELECT getvariable('answer');"
   const { diagnoses } = await lookedInto(
