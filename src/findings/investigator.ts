@@ -1,4 +1,4 @@
-import { gravityOf } from '../model/gravity.js'
+import { gravityOf, isOfRows } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { elsewhereText } from '../report/findings.js'
 import { mismatchOf, type Sides, type Trial, tryPlan } from '../trial/trial.js'
@@ -131,7 +131,10 @@ export class Investigator {
   private async lookBehind(finding: Finding, cause: string): Promise<void> {
     const { place, found, investigation } = this
     // In a flaky case the write is there by chance. What a baseline shows as well must not explain what a change has broken.
-    const explains = finding.status === 'confirmed' && !elsewhereText({ ...finding.attribution })
+    const explains =
+      finding.status === 'confirmed' &&
+      isOfRows(finding.mismatch.mismatch) &&
+      !elsewhereText({ ...finding.attribution })
     const needed = explains ? await wrongWriteIn(finding, place.sides, investigation) : undefined
     if (needed !== undefined) {
       place.writes.push(new WrongWrite(cause, finding, needed))

@@ -1,4 +1,4 @@
-import { gravityOf } from '../model/gravity.js'
+import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import { splitStatements } from '../sql/split.js'
@@ -47,7 +47,7 @@ export function silenceOf({ kind }: DifferenceKey): Look {
 
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in what OF_ROWS names. */
 export function familyOf({ kind, shows }: DifferenceKey): Look {
-  const isOfContents = gravityOf(kind) <= gravityOf('value') || OF_ROWS.test(shows)
+  const isOfContents = isOfRows(kind) || OF_ROWS.test(shows)
   return isOfContents ? OF_CONTENTS : `family: ${kind}`
 }
 

@@ -16,5 +16,10 @@ export function gravityOf(kind: string): number {
   return at < 0 ? CLASSES.length : at
 }
 
+/** Whether rows are lost, or their values, their number or their order is wrong. */
+export function isOfRows(kind: string): boolean {
+  return gravityOf(kind) <= gravityOf('value')
+}
+
 /** From this class on, a difference may be left when a run is over. */
 export const MAY_WAIT = 3

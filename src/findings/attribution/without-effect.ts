@@ -1,4 +1,4 @@
-import { gravityOf } from '../../model/gravity.js'
+import { isOfRows } from '../../model/gravity.js'
 import type { History, StepRecord } from '../../model/history.js'
 import { statement } from '../../model/statement.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -24,7 +24,7 @@ export async function statementWithoutEffect(
 ): Promise<string | undefined> {
   const { plan } = evidence
   // A tag or the state of a transaction says nothing of what the statements before it have done.
-  const showsEffect = gravityOf(mismatch) <= gravityOf('value') || mismatch === 'outcome'
+  const showsEffect = isOfRows(mismatch) || mismatch === 'outcome'
   if (!showsEffect || isAbsent(reference.facts) || stepIndex === undefined) return undefined
   const acting = plan.steps
     .slice(0, stepIndex)

@@ -1,5 +1,5 @@
 import type { ClientEvent } from '../../model/client.js'
-import { gravityOf } from '../../model/gravity.js'
+import { isOfRows } from '../../model/gravity.js'
 import type { Concurrent, History } from '../../model/history.js'
 import type { Step } from '../../model/plan.js'
 import { mismatchesOf, type Sides, type Trial, tryPlan } from '../../trial/trial.js'
@@ -36,7 +36,7 @@ export async function oneAfterAnother(
   }
   if (!trial) return undefined
   const kinds = [kind, ...mismatchesOf(trial).map(({ mismatch }) => mismatch.mismatch)]
-  if (kinds.every((one) => gravityOf(one) <= gravityOf('value'))) return trial
+  if (kinds.every(isOfRows)) return trial
   // Where the clients would have sent something else, the reference seems to be wrong, too.
   const { reference, subject } = trial.evidence
   return isWrong(subject) && !isWrong(reference) ? trial : undefined

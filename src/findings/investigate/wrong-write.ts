@@ -1,3 +1,4 @@
+import { isOfRows } from '../../model/gravity.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
@@ -7,13 +8,19 @@ import type { MismatchTrial } from './candidates.js'
 import type { Finding } from './finding.js'
 import type { Investigation } from './investigate.js'
 
-/** Whether the subject has other data than the reference once the statement of a mismatch has run. */
+/** Whether the subject has other data than the reference where a mismatch shows. */
 export function hasWrongData(
-  { trial: { evidence }, mismatch: { stepIndex = Infinity } }: MismatchTrial,
+  found: MismatchTrial,
   sides: Sides,
   investigation: Investigation,
 ): Promise<boolean> {
-  return differAfter(evidence.plan, stepIndex + 1, { sides, investigation })
+  return differAfter(found.trial.evidence.plan, countOf(found), { sides, investigation })
+}
+
+/** The steps that may have left wrong data. That of the mismatch is one only with wrong rows: else it may hang or end the server. */
+function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): number {
+  if (stepIndex === undefined) return trial.evidence.plan.steps.length
+  return isOfRows(mismatch) ? stepIndex + 1 : stepIndex
 }
 
 /**
@@ -29,7 +36,7 @@ export async function wrongWriteIn(
   const { nowMs, reduceBudgetMs, signal } = investigation
   const deadlineMs = nowMs() + reduceBudgetMs
   if (concurrent || !(await hasWrongData(found, sides, investigation))) return undefined
-  let [equal, different] = [0, (found.mismatch.stepIndex ?? plan.steps.length - 1) + 1]
+  let [equal, different] = [0, countOf(found)]
   while (different - equal > 1) {
     if (signal.aborted || nowMs() > deadlineMs) return undefined
     const middle = Math.floor((equal + different) / 2)

@@ -7,6 +7,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { statementWithoutEffect } from '../../../src/findings/attribution/without-effect.js'
+import { wrongWriteIn } from '../../../src/findings/investigate/wrong-write.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import type { StepRecord } from '../../../src/model/history.js'
 import { statementsOf } from '../../../src/model/plan.js'
@@ -323,6 +324,31 @@ UPDATE u SET s = upper(s); SELECT a + 1, s FROM u;`
   )
   const { cases, causes } = await lookedInto(text, NO_LIE, subject, [differential, state])
   expect([cases.at(-1), causes]).toEqual([expect.stringContaining('upper('), 2])
+})
+
+test('the search for a wrong write does not send again what was never answered', async () => {
+  let sent = 0
+  const hangs: Lie = (sql) => {
+    if (!sql.startsWith('DELETE')) return undefined
+    sent += 1
+    return { kind: 'unknown', reason: 'timeout', detail: '' }
+  }
+  const sides = {
+    reference: two.reference,
+    subject: lyingTarget(two.honest, hangs),
+    profile: duckdb,
+  }
+  const oracles = [differential, state]
+  const { plan } = parseCase(`${COUNTER} DELETE FROM t;`, 'a.sql')
+  const trial = await tryPlan(plan, sides, oracles, two.settings)
+  const found = mismatchOf(trial)
+  const how = {
+    ...{ settings: two.settings, oracles, confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
+    ...{ signal: new AbortController().signal, perturbed: async () => [] },
+  }
+  expect(found?.mismatch.mismatch).toBe('hang')
+  expect(found && (await wrongWriteIn({ trial, ...found }, sides, how))).toBeUndefined()
+  expect(sent).toBe(1)
 })
 
 test('an invariant stays the finding where its query is only wrong with tables', async () => {
