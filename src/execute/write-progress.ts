@@ -20,11 +20,6 @@ const ANSWERS_IN_VAIN_MAX = 200
 /** How long an endpoint whose nodes are all up may refuse every write: it may still hold the locks of a connection that was cut. */
 const REFUSING_NS_MAX = 30_000_000_000n
 
-interface Circumstances {
-  readonly nowNs: () => bigint
-  readonly faults: { readonly hasAnyOfNode: boolean }
-}
-
 /** Counts the writes of clients that run at once, for those that wait for them. */
 export class WriteProgress {
   /** The sessions that wait for an answer: to a write, or to a read that a paused node would keep for long. */
@@ -37,7 +32,7 @@ export class WriteProgress {
 
   constructor(
     private clients: number,
-    private readonly around: Circumstances,
+    private readonly around: { nowNs: () => bigint; faults: { hasAnyOfNode: boolean } },
   ) {}
 
   /** Resolves with an error where the other clients end before, cannot write at all, or write nothing for too long. */

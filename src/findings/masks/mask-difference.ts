@@ -161,11 +161,13 @@ function answeredAlike(left: Rows, { tag, count }: Rows): Rows {
 }
 
 /**
- * Changes the type of every column that has exactly the two types of the mismatch. Where the numbers of columns differ,
- * the whole result is replaced, because nothing is left to compare.
+ * Changes the type of every column that has exactly the two types of the mismatch. Where the numbers of columns differ, or
+ * binary has the OID 0, the whole result is replaced, because nothing is left to compare.
  */
 function withTypeOf(left: Rows, right: Rows, mismatch: Mismatch): Rows {
-  if (left.columns.length !== right.columns.length) return answeredAlike(left, right)
+  const isBytes = ({ type }: Column) => type.kind === 'pg' && type.format && type.oid === 0
+  if (left.columns.length !== right.columns.length || right.columns.some(isBytes))
+    return answeredAlike(left, right)
   return left.columns.reduce((rows, column, index) => {
     const told = right.columns[index]
     const types = [column.type, told?.type].map((type) => type && typeName(type))

@@ -1,6 +1,8 @@
-import type { Cell, Column, Row, Rows } from '../../model/outcome.js'
+import { typeName } from '../../judge/describe.js'
+import type { Column, Row, Rows } from '../../model/outcome.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { isAsciiType } from '../../types/sql-types.js'
+import { withoutTags } from '../../values/canonical.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { textReader } from '../../values/postgres/from-pg-text.js'
 import { DecodeError, duckTypeOfOid, wireCanonical } from '../../values/postgres/wire-canonical.js'
@@ -14,7 +16,7 @@ export function retyped(reference: Rows, subject: Rows, index: number): Rows {
   const [wanted, told] = [reference.columns[index], subject.columns[index]]
   if (!wanted || !told) return subject
   const same = valuesByForm(reference.rows, index, wanted)
-  const mark = (cell: string) => `not ${typeNameOf(wanted)}: ${cell}`
+  const mark = (cell: string) => `not ${typeName(wanted.type)}: ${cell}`
   const rows = subject.rows.map((row: Row): Row => {
     const sent = row[index] ?? null
     if (sent === null) return row
@@ -57,7 +59,7 @@ function formsOf(cell: string, column: Column): readonly string[] {
   const type = column.type.kind === 'duckdb' ? parseDuckType(column.type.name) : undefined
   const printed = type && duckdbTextOf(cell, type)
   const plain = isText(column) ? [] : [`plain ${plainForm(cell)}`]
-  return [`text ${cell}`, ...(printed == null ? [] : [`text ${printed}`]), ...plain]
+  return [`text ${withoutTags(cell)}`, ...(printed == null ? [] : [`text ${printed}`]), ...plain]
 }
 
 function isText({ type }: Column): boolean {
@@ -86,14 +88,9 @@ function expanded(number: string): string {
 
 function canonical(cell: string, column: Column): string {
   try {
-    const text: Cell | undefined = wireCanonical(cell, column.type)
-    return text ?? cell
+    return wireCanonical(cell, column.type) ?? cell
   } catch (error) {
     if (error instanceof DecodeError) return cell
     throw error
   }
-}
-
-function typeNameOf({ type }: Column): string {
-  return type.kind === 'duckdb' ? type.name : `oid ${type.oid}`
 }

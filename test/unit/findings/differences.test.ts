@@ -211,6 +211,19 @@ test('an answer in the wrong format is no second difference beside the other way
   })
 })
 
+test('binary without an OID is a wrong type, and no wrong value behind it', () => {
+  const told: Outcome = {
+    kind: 'rows',
+    columns: [{ name: 'v', type: { kind: 'pg', oid: 0, modifier: -1, format: 'binary' } }],
+    rows: [['\0\0\0\x07']],
+  }
+  const side = (one: Outcome) => ({ answers: [{ outcomes: [one] }] })
+  const evidence = evidenceOf(side(row(['v INTEGER'], ['7'])), side(told), [READ])
+  const verdicts = [{ oracle: differential, verdict: differential.judge(evidence, duckdb) }]
+  const { all } = differencesIn({ evidence, verdicts }, duckdb, new KnownDifferences([]))
+  expect(all.map(({ key }) => key.kind)).toEqual(['type'])
+})
+
 test('a read of which all is known is not sent; anything that may show something else is', () => {
   const sql = ['SELECT 1 AS i', 'DELETE FROM t', 'SELECT 2 AS j', 'SELECT max(i) FROM t']
   const steps = sql.map(

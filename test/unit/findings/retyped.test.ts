@@ -16,3 +16,9 @@ test.each([
   const told = rows({ kind: 'pg', oid: 20, modifier: -1 }, Buffer.from(sent).toString('latin1'))
   expect(retyped(right, told, 0).rows).toEqual([[read]])
 })
+
+test('a list of VARIANTs under a wrong OID is right without the types that the protocol does not send', () => {
+  const right = rows({ kind: 'duckdb', name: 'VARIANT[]' }, '?"[NULL]" as NULL')
+  const told = rows({ kind: 'pg', oid: 0, modifier: -1 }, '{NULL}')
+  expect(retyped(right, told, 0).rows).toEqual(right.rows)
+})
