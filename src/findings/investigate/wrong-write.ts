@@ -1,6 +1,7 @@
 import { isOfRows } from '../../model/gravity.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
+import { splitStatements } from '../../sql/split.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
 import { featuresOfCase, tellingIn, withoutTypes } from '../identity/case-features.js'
@@ -98,7 +99,8 @@ export class WrongWrite {
   }
 
   private isLike(step: Step, plan: Plan): boolean {
-    if (this.kind === undefined || kindOfWrite(step) !== this.kind) return false
+    const texts = step.kind === 'statement' ? splitStatements(step.statement.sql) : []
+    if (!texts.some(({ text }) => statementKind(text) === this.kind)) return false
     const own = featuresOfCase({ ...plan, steps: [step] })
     return this.features.every((one) => own.has(one))
   }

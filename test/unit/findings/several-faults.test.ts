@@ -279,12 +279,16 @@ const COUNTER = 'CREATE TABLE t (c INTEGER); INSERT INTO t VALUES (0), (5);'
 
 /** As a server that applies each increment twice. */
 const countsTwice = (target: Target) =>
-  mistakenTarget(target, (sql) => sql.replace(/^(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
+  mistakenTarget(target, (sql) => sql.replace(/(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
 
 test('a write that leaves wrong data is reduced once, whichever statements show that', async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
-UPDATE t SET c = c + 1 WHERE c > 2; SELECT sum(c) FROM t;
+-- @batch
+INSERT INTO t VALUES (9); UPDATE t SET c = c + 1 WHERE c > 2
+-- @end
+;
+SELECT sum(c) FROM t;
 UPDATE t SET c = c + 1 WHERE c < 2; DELETE FROM t WHERE c = 1;`
   const { cases } = await lookedInto(text, NO_LIE, countsTwice(two.honest), [differential, state])
   expect(cases).toEqual([expect.stringContaining('UPDATE')])
