@@ -23,7 +23,7 @@ const DONE: Outcome = { kind: 'done', affected: undefined }
 export class NodeFaults {
   /** Whether there was any, so that a lost connection is no news. */
   hasAny = false
-  /** Whether one was of a node, and not only of connections. */
+  /** Whether a node was made to fail. Cutting connections does not count. */
   hasAnyOfNode = false
   private readonly toUndo = new Map<string, Set<NodeAction>>()
 

@@ -104,7 +104,7 @@ export class Causes {
     const id = same ?? (upstream || finding.id)
     const alike = (first.kind === 'value' && mannerOf(first)) || symptomOf(first)
 
-    // What looks like the finding.
+    // Rules for differences that look like this finding.
     this.explain(id, [
       finding.id,
       formOf(first),
@@ -114,9 +114,9 @@ export class Causes {
       !key.uses?.length && alwaysOf(key),
       !isUnsent(plan, key) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
-    // What has its fault. A later finding may show a second fault as well, which must not be counted under this cause.
+    // Rules for its fault. Only the first finding of a cause adds them, because a later one may show a second fault as well.
     if (id === finding.id) this.explain(id, [...faults, computed])
-    // What has the features that it needs. How a type is sent says nothing of lost rows, or of the other columns of a row.
+    // Rules for cases with the features that it needs. How a type is sent says nothing of lost rows, or of the other columns of a row.
     if (!upstream && needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
     if (!upstream) this.explain(id, errorsOf(key, needs))
     // A value that is only wrong in binary or in COPY says nothing of other queries.

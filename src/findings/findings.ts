@@ -43,7 +43,7 @@ export interface FindingsOptions extends Investigation {
 
 /** A difference and where it was seen. */
 export interface SeenDifference extends Pick<WaitingDifference, 'difference' | 'trial' | 'from'> {
-  /** It only reads what its cause has left, so its types say nothing of how far that reaches. */
+  /** It only reads the data of a wrong write, so its types must not appear in the headline. */
   readonly isConsequence?: boolean
 }
 
@@ -286,7 +286,7 @@ export class Findings {
     return new Investigator(waiting, place, { ...options, settings }).run()
   }
 
-  /** Their answers are written down, and that of the end state behind them, so that accepting the cause accepts these, too. */
+  /** Logs the wrong rows after a wrong write, and the wrong end state, under their cause, so that `known add` accepts these answers, too. */
   private follows(cause: string, seen: Pick<SeenDifference, 'trial' | 'from'>, fromStep: number) {
     const { trial } = seen
     const verdicts = trial.verdicts.filter(({ oracle }) => oracle.readsState)

@@ -75,7 +75,7 @@ export class Investigator {
     if (apart && place.recognises(apart)) return
     const shown = apart && mismatchOf(apart)
     if (await this.followsFromWrite(shown ? { ...shown, trial: apart } : found)) return
-    // What comes and goes there is told better by the clients.
+    // The replay replaces the concurrent run only if it shows the same mismatch twice.
     if (apart && placeOf(apart) === placeOf(await inTurn()))
       return void (await place.consider(apart))
     const result = await this.reached(() => this.investigated())
@@ -117,7 +117,7 @@ export class Investigator {
     const write = readsData && !concurrent && place.writes.find((one) => one.isBefore(inTurn))
     if (!write || !(await this.reached(() => hasWrongData(inTurn, sides, investigation))))
       return false
-    // The worst that clients have suffered, such as a lost commit, is worth telling and needs no further run.
+    // A lost or doubled commit of concurrent clients is still reported, under this cause and without another run.
     const isTold = waiting.trial.evidence.concurrent && gravityOf(waiting.difference.key.kind) === 0
     const brief = { ...investigation, isBriefIfFlaky: true }
     const told = isTold ? await investigate(this.found, place.origin, sides, brief) : undefined
@@ -142,7 +142,7 @@ export class Investigator {
     }
     const { stepIndex = 0 } = found.mismatch
     const write = stepIndex > 0 ? await wrongWriteIn(found, place.sides, investigation) : undefined
-    // Behind a write that differs itself, the rest of the case is run anyway.
+    // If the write is the statement with the mismatch, rest-of-case.ts runs the steps after it.
     if (write === undefined || write === stepIndex) return
     place.follows(cause, found.trial, write)
     await place.consider(await this.tried(withoutShapeOf(found.trial.evidence.plan, write)))

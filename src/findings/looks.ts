@@ -106,7 +106,7 @@ function specialValuesOf(plan: Plan, key: DifferenceKey): readonly Look[] {
   return words.map((word) => `the value ${word}`)
 }
 
-/** What is the same of a difference in all the forms that it takes; undefined where its kind has no such thing. */
+/** How a difference is wrong, whatever its statement and types; undefined for a kind that is not in MANNERS. */
 export function mannerOf(key: DifferenceKey): Look {
   const manner = MANNERS[key.kind]?.(key)
   return manner && `manner: ${manner}`

@@ -58,7 +58,7 @@ export async function statementWithoutEffect(
   return undefined
 }
 
-/** Whether the subject says itself that a step has had this effect. Without a BEGIN, no conflict and no isolation would be due. */
+/** Whether the subject reports an open transaction after this step and none before. Then the BEGIN has had an effect. */
 function opensTransaction({ records }: History, at: number): boolean {
   const { session, status } = records[at] ?? {}
   const before = records.slice(0, at).findLast((one) => one.session === session)

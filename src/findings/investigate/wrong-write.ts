@@ -18,7 +18,7 @@ export function hasWrongData(
   return differAfter(found.trial.evidence.plan, countOf(found), { sides, investigation })
 }
 
-/** The steps that may have left wrong data. That of the mismatch is one only with wrong rows: else it may hang or end the server. */
+/** How many steps are run again. The step of the mismatch is included only for wrong rows; otherwise it may hang or crash the server. */
 function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): number {
   if (stepIndex === undefined) return trial.evidence.plan.steps.length
   return isOfRows(mismatch) ? stepIndex + 1 : stepIndex
@@ -67,7 +67,7 @@ export function withoutShapeOf(plan: Plan, stepIndex: number): Plan {
 /** A cause that leaves wrong data, which later statements only show. */
 export class WrongWrite {
   private readonly kind: string | undefined
-  /** Those of the write itself, without types. */
+  /** The features of the write itself, without types. */
   private readonly features: readonly string[]
   /** The types that the smallest case needs, which are often those of a table. */
   private readonly types: readonly string[]

@@ -2,7 +2,7 @@ import type { Cell, DeclaredType, Rows } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { cellDecoder } from '../../values/postgres/column-reader.js'
 
-/** A format counts as wrong only where all cells of a column can be read in the other one, or are right in it, and not in this. */
+/** Gives a column the other format, text or binary, if only in that one all of its cells are readable, or all are right. */
 export function inSentFormats(subject: Rows, reference: Rows): Rows {
   const columns = subject.columns.map((column, at) => {
     const type = reference.columns[at]?.type

@@ -211,7 +211,7 @@ test('an answer in the wrong format is no second difference beside the other way
   })
 })
 
-test('binary without an OID is a wrong type, and no wrong value behind it', () => {
+test('a binary column with the OID 0 is reported as a wrong type, and not also as a wrong value', () => {
   const told: Outcome = {
     kind: 'rows',
     columns: [{ name: 'v', type: { kind: 'pg', oid: 0, modifier: -1, format: 'binary' } }],
