@@ -6,7 +6,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|limit|missing|change|uses)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|limit|missing|change|uses|after)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -16,24 +16,16 @@ export function readMatch(text: string): KnownMatch | undefined {
   const kinds = pairs && readKinds(pairs.get('kind') ?? '')
   const skeleton = pairs?.get('skeleton')?.trim()
   if (!pairs || !kinds || skeleton === undefined) return undefined
-  const [oracle, types, shows, limit, missing, change, uses] = OTHERS.map((name) => pairs.get(name))
+  const { kind: _, types, uses, ...texts } = Object.fromEntries(pairs)
   // A difference of many clients has no statement.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
-  if (isAny && !change && !uses && !shows) return undefined
+  if (isAny && !texts.change && !uses && !texts.shows) return undefined
   return {
-    ...(oracle !== undefined && { oracle }),
-    kinds,
-    skeleton,
+    ...{ ...texts, kinds, skeleton },
     ...(types !== undefined && { types: splitTypes(types) }),
-    ...(shows !== undefined && { shows }),
-    ...(limit !== undefined && { limit }),
-    ...(missing !== undefined && { missing }),
-    ...(change !== undefined && { change }),
     ...(uses !== undefined && { uses: uses.split(' ').filter((use) => use !== '') }),
   }
 }
-
-const OTHERS = ['oracle', 'types', 'shows', 'limit', 'missing', 'change', 'uses'] as const
 
 function readPairs(text: string): ReadonlyMap<string, string> | undefined {
   const pairs = new Map<string, string>()
@@ -65,8 +57,11 @@ function splitTypes(text: string): readonly string[] {
 }
 
 export function printMatch(match: KnownMatch): string {
-  const { oracle, kinds, skeleton, types, shows, limit, missing, change, uses } = match
-  const quoted = { types: types?.join(', '), shows, limit, missing, change, uses: uses?.join(' ') }
+  const { oracle, kinds, skeleton, types, shows, limit, missing, change, uses, after } = match
+  const quoted = {
+    ...{ types: types?.join(', '), shows, limit, missing },
+    ...{ change, uses: uses?.join(' '), after },
+  }
   return [
     ...(oracle === undefined ? [] : [`oracle=${oracle}`]),
     `kind=${kinds === 'any' ? kinds : kinds.join(',')}`,

@@ -31,7 +31,10 @@ function noFolder(name: string): UsageError {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
       return new UsageError(`${name}: ${whyUnreadable(error)}`, 'name a folder that can be read')
   }
-  return new UsageError(`there is no folder ${name}`, 'name a folder of cases, or a case file')
+  return new UsageError(
+    `there is no folder ${name}`,
+    'name a folder of cases, a case file, or a finding such as GE-7f3a9c21',
+  )
 }
 
 export function isFolder(name: string): boolean {

@@ -57,7 +57,7 @@ export function findingEvents(
       case: printCase(conclusion.case),
       originalCase: printCase(conclusion.original),
       test: testOf(conclusion),
-      mismatch,
+      ...withRows(conclusion),
       sighting: where.types && toldSighting(conclusion, where.types),
       ...(where.answers !== undefined && { answers: where.answers }),
       signature: conclusion.signature,
@@ -70,6 +70,14 @@ export function findingEvents(
       }),
     },
   ]
+}
+
+/** An end state has only digests, so the rows are shown in their place. */
+function withRows({ mismatch, write }: Finding) {
+  if (!write) return { mismatch }
+  const { stepIndex, table, summary, reference, subject } = write
+  const shown = mismatch.stepIndex === undefined ? { ...mismatch, reference, subject } : mismatch
+  return { mismatch: shown, write: { stepIndex, table, summary } }
 }
 
 /** The properties by which a known difference would match this finding, except for its oracle and kind. */

@@ -18,8 +18,7 @@ import { culprit } from './identity/signature.js'
 import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
-import type { WrongWrite } from './investigate/wrong-write.js'
-import { Investigator, type InvestigatorPlace } from './investigator.js'
+import { Investigator, type InvestigatorPlace, type WrongWrite } from './investigator.js'
 import { firstLate, lateAnswers } from './late-answers.js'
 import { familyOf, OF_CONTENTS } from './looks.js'
 import { Losses } from './losses.js'
@@ -70,7 +69,7 @@ export class Findings {
   private readonly causes = new Causes()
   /** Causes of findings that do not count. They explain little: where one of them reaches further now, a change has done that. */
   private readonly elsewhere = new Causes()
-  private readonly writes: WrongWrite[] = []
+  private readonly writes: WrongWrite[]
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
@@ -82,6 +81,7 @@ export class Findings {
     private readonly options: FindingsOptions,
     private readonly record: FindingsRecord,
   ) {
+    this.writes = [...options.known.writes].map(([cause, kind]) => ({ cause, kind }))
     const writeDown = record.seen.bind(record)
     this.losses = new Losses(sides, options.oracles, options.known, writeDown)
     this.settings = { ...options.settings, onLost: (lost) => this.lost(lost) }
@@ -287,14 +287,22 @@ export class Findings {
   }
 
   /** Logs the wrong rows after a wrong write, and the wrong end state, under their cause, so that `known add` accepts these answers, too. */
-  private follows(cause: string, seen: Pick<SeenDifference, 'trial' | 'from'>, fromStep: number) {
-    const { trial } = seen
+  private follows(
+    cause: WrongWrite['cause'],
+    seen: Pick<SeenDifference, 'trial' | 'from'>,
+    fromStep: number,
+  ): void {
+    const { trial, from } = seen
     const verdicts = trial.verdicts.filter(({ oracle }) => oracle.readsState)
     const all = [trial, { ...trial, verdicts }].flatMap((one) => this.differencesIn(one).all)
     for (const difference of all) {
       const { known, key, mismatch } = difference
-      if (!known && familyOf(key) === OF_CONTENTS && (mismatch.stepIndex ?? fromStep) >= fromStep)
+      if (known || familyOf(key) !== OF_CONTENTS || (mismatch.stepIndex ?? fromStep) < fromStep)
+        continue
+      if (typeof cause === 'string')
         this.record.again(cause, { ...seen, difference, isConsequence: true })
+      // However many queries read such rows, they show in one way.
+      else this.record.accepted({ ...occurrenceOf(cause, key, true), shows: 'wrong rows' }, from)
     }
     this.queue.forget(seen, fromStep)
   }

@@ -1,11 +1,13 @@
-import { gravityOf, isOfRows } from '../model/gravity.js'
+import { gravityOf } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { elsewhereText } from '../report/findings.js'
 import { mismatchOf, type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
+import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
 import type { Causes } from './causes.js'
+import { WriteKind } from './identity/write-kind.js'
 import type { MismatchTrial } from './investigate/candidates.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
 import {
@@ -17,12 +19,7 @@ import {
 } from './investigate/investigate.js'
 import { oneAfterAnother } from './investigate/one-after-another.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
-import {
-  hasWrongData,
-  WrongWrite,
-  withoutShapeOf,
-  wrongWriteIn,
-} from './investigate/wrong-write.js'
+import { hasWrongRows, withWrite } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
 import { familyOf, OF_CONTENTS } from './looks.js'
 import type { WaitingDifference } from './queue.js'
@@ -33,12 +30,18 @@ import type { WaitingDifference } from './queue.js'
  */
 const PATIENCE_FOR_KNOWN = 5
 
+/** Writes that leave wrong rows, which later statements only show. `cause` is the id of their finding, or what accepts them. */
+export interface WrongWrite {
+  readonly cause: string | KnownCase
+  readonly kind: WriteKind
+}
+
 /** The run for which a difference is looked into. */
 export interface InvestigatorPlace {
   readonly sides: Sides
   readonly known: KnownDifferences
   readonly causes: Causes
-  /** The causes that leave wrong data. The investigator adds those that it finds. */
+  /** The investigator adds those that it finds. */
   readonly writes: WrongWrite[]
   /** The case that a finding names as its origin. */
   readonly origin: CaseId | undefined
@@ -46,8 +49,8 @@ export interface InvestigatorPlace {
   readonly consider: (trial: Trial) => Promise<unknown>
   /** Whether all that a further trial shows is accepted or explained. */
   readonly recognises: (trial: Trial) => boolean
-  /** Counts the wrong rows of a trial, from a step on, with the cause that has left wrong data there. */
-  readonly follows: (cause: string, trial: Trial, fromStep: number) => void
+  /** Counts the wrong rows of a trial, from a step on, with the cause that has left them. */
+  readonly follows: (cause: WrongWrite['cause'], trial: Trial, fromStep: number) => void
   /** Reports the difference as it was seen, beside its cause. */
   readonly tell: (cause: string, told: Finding) => void
   /** Takes the result. Gives the id of its cause, where it is a finding that may explain others. */
@@ -74,15 +77,13 @@ export class Investigator {
     const apart = await inTurn()
     if (apart && place.recognises(apart)) return
     const shown = apart && mismatchOf(apart)
-    if (await this.followsFromWrite(shown ? { ...shown, trial: apart } : found)) return
+    if (await this.followsFrom(place.writes, shown ? { ...shown, trial: apart } : found)) return
     // The replay replaces the concurrent run only if it shows the same mismatch twice.
     if (apart && placeOf(apart) === placeOf(await inTurn()))
       return void (await place.consider(apart))
     const result = await this.reached(() => this.investigated())
     const cause = place.conclude(result)
-    // A case of one step needs no data.
-    if (cause !== undefined && result.kind === 'finding' && result.case.plan.steps.length > 1)
-      await this.lookBehind(result, cause)
+    if (cause !== undefined && result.kind === 'finding') await this.lookBehind(result, cause)
   }
 
   private get found() {
@@ -102,50 +103,53 @@ export class Investigator {
     const found = await investigate(alone, origin, sides, how)
     if (found.kind !== 'finding') return found
     const isKnown = mayBeKnown && known.ofFinding(found, keyOfFinding(found, sides))
-    return triedOnBaseline(isKnown ? found : await orWrongCheck(found, sides, how), oracles, how)
+    if (isKnown) return found
+    const search = { sides, investigation }
+    const finding = await withWrite(await orWrongCheck(found, sides, how), search)
+    return triedOnBaseline(finding, oracles, how)
   }
 
   /**
-   * Counts the difference with a known cause that leaves wrong data, if its case has such writes and such data. The case then runs
+   * Counts the difference with a known cause that leaves wrong rows, if its case has such writes and such rows. The case then runs
    * without those writes, so that another fault in it still shows.
    */
-  private async followsFromWrite(inTurn: MismatchTrial): Promise<boolean> {
+  private async followsFrom(
+    writes: readonly WrongWrite[],
+    inTurn: MismatchTrial,
+  ): Promise<boolean> {
     const { place, waiting, investigation } = this
     const { sides } = place
     const { plan, concurrent } = inTurn.trial.evidence
-    const readsData = familyOf(waiting.difference.key) === OF_CONTENTS && plan.steps.length > 1
-    const write = readsData && !concurrent && place.writes.find((one) => one.isBefore(inTurn))
-    if (!write || !(await this.reached(() => hasWrongData(inTurn, sides, investigation))))
+    const readsRows = familyOf(waiting.difference.key) === OF_CONTENTS && !concurrent
+    const isBefore = ({ kind }: WrongWrite) =>
+      kind.firstIn(plan, inTurn.mismatch.stepIndex) !== undefined
+    const write = readsRows && writes.find(isBefore)
+    if (!write || !(await this.reached(() => hasWrongRows(inTurn, { sides, investigation }))))
       return false
+    const { cause, kind } = write
+    const { evidence } = waiting.trial
     // A lost or doubled commit of concurrent clients is still reported, under this cause and without another run.
-    const isTold = waiting.trial.evidence.concurrent && gravityOf(waiting.difference.key.kind) === 0
-    const brief = { ...investigation, isBriefIfFlaky: true }
-    const told = isTold ? await investigate(this.found, place.origin, sides, brief) : undefined
-    if (told?.kind === 'finding') place.tell(write.cause, told)
-    place.follows(write.cause, waiting.trial, waiting.difference.mismatch.stepIndex ?? 0)
-    await place.consider(await this.tried(write.leftOutOf(plan)))
+    const isGrave = evidence.concurrent && gravityOf(waiting.difference.key.kind) === 0
+    if (isGrave && typeof cause === 'string') {
+      const brief = { ...investigation, isBriefIfFlaky: true }
+      const told = await investigate(this.found, place.origin, sides, brief)
+      if (told.kind === 'finding') place.tell(cause, told)
+    }
+    place.follows(cause, waiting.trial, kind.firstIn(evidence.plan) ?? 0)
+    await place.consider(await this.tried(kind.leftOutOf(plan)))
     return true
   }
 
   /** Every query that reads what a wrong write has left differs. So the write is remembered, and the case runs without it. */
   private async lookBehind(finding: Finding, cause: string): Promise<void> {
-    const { place, found, investigation } = this
-    // In a flaky case the write is there by chance. What a baseline shows as well must not explain what a change has broken.
-    const explains =
-      finding.status === 'confirmed' &&
-      isOfRows(finding.mismatch.mismatch) &&
-      !elsewhereText({ ...finding.attribution })
-    const needed = explains ? await wrongWriteIn(finding, place.sides, investigation) : undefined
-    if (needed !== undefined) {
-      place.writes.push(new WrongWrite(cause, finding, needed))
-      place.follows(cause, await this.tried(finding.case.plan), needed)
-    }
-    const { stepIndex = 0 } = found.mismatch
-    const write = stepIndex > 0 ? await wrongWriteIn(found, place.sides, investigation) : undefined
-    // If the write is the statement with the mismatch, rest-of-case.ts runs the steps after it.
-    if (write === undefined || write === stepIndex) return
-    place.follows(cause, found.trial, write)
-    await place.consider(await this.tried(withoutShapeOf(found.trial.evidence.plan, write)))
+    const { place } = this
+    const { write, reduction, attribution } = finding
+    if (!write) return
+    const kind = new WriteKind(finding.case.plan, write.stepIndex, reduction?.minimal === true)
+    // What a baseline shows as well must not explain what a change has broken in other cases.
+    if (!elsewhereText({ ...attribution })) place.writes.push({ cause, kind })
+    place.follows(cause, await this.tried(finding.case.plan), write.stepIndex)
+    await this.followsFrom([{ cause, kind }], this.found)
   }
 
   private tried(plan: Plan): Promise<Trial> {

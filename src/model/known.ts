@@ -40,4 +40,9 @@ export interface KnownMatch {
   readonly change?: string
   /** Operators and functions that the statement has, such as `~`. */
   readonly uses?: readonly string[]
+  /**
+   * The skeleton of the write in the case that leaves wrong rows. Only a mismatch behind such a write is covered, and so is any
+   * other statement that reads these rows.
+   */
+  readonly after?: string
 }

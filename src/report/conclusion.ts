@@ -271,7 +271,7 @@ function countSentence(evidence: ConclusionFacts): string {
     ...(totals.clientStatements > 0
       ? [`${plural(totals.clientStatements, 'statement')} of clients at once`]
       : []),
-    plural(totals.features, 'feature'),
+    ...(totals.features > 0 ? [plural(totals.features, 'feature')] : []),
     ...(seen > 0 ? [plural(seen, 'known difference')] : []),
     ...(versions > 0 ? [`${plural(versions, 'difference')} between versions of DuckDB`] : []),
     ...(before > 0 ? [`${formatCount(before)} also in the baseline`] : []),

@@ -266,6 +266,8 @@ const findingClosed = z.object({
   /** The smallest case as a sqllogictest file with the reference's answers. */
   test: z.string().optional(),
   mismatch: mismatchSchema,
+  /** Where the mismatch shows wrong rows in a table: the step of the smallest case that leaves them, and how they differ. */
+  write: z.object({ stepIndex: z.number(), table: z.string(), summary: z.string() }).optional(),
   /** The properties by which a known difference recognises the smallest case. */
   sighting: z
     .object({

@@ -19,6 +19,7 @@ export interface Headlined {
   readonly sighting?: EventOf<'finding-closed'>['sighting']
   /** `DATE became oid 25`, `INSERT n n became UPDATE n`. */
   readonly shows?: readonly string[]
+  readonly write?: EventOf<'finding-closed'>['write']
   readonly diagnosis?: string
   readonly reduced?: { readonly minimal: boolean }
 }
@@ -26,7 +27,7 @@ export interface Headlined {
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
 export function headlineOf(finding: Headlined): string {
   const { mismatch } = finding
-  const words = WORDS[mismatch.mismatch]?.(finding) ?? mismatch.summary
+  const words = rowsLeft(finding) ?? WORDS[mismatch.mismatch]?.(finding) ?? mismatch.summary
   const driver = stepOf(finding)?.driver
   const said = [driver && `${driver} is affected`, sessionsOf(finding), finding.diagnosis, words]
     .filter(Boolean)
@@ -38,6 +39,46 @@ export function headlineOf(finding: Headlined): string {
 function sessionsOf({ steps = [], reduced }: Headlined): string | undefined {
   const { size } = new Set(steps.map(({ session }) => session))
   return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
+}
+
+/** The statement with the mismatch is innocent where it only reads what an earlier one has left. */
+function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefined {
+  if (!write || write.stepIndex === mismatch.stepIndex) return undefined
+  const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
+  const after = afterStep(steps[write.stepIndex])
+  return `wrong rows are left in ${shortName(write.table)}${where}${after}: ${write.summary}`
+}
+
+/** `rows:${schema}.t differs between reference and 127.0.0.1:5432` */
+const END_STATE = /^([a-z ]+):(.*) differs between (\S+) and (\S+)$/s
+
+function endState({ mismatch, steps = [], reduced }: Headlined): string | undefined {
+  const [, kind, name, left, right] = END_STATE.exec(mismatch.summary) ?? []
+  if (kind === undefined || name === undefined) return undefined
+  const line = `${kind}:${name}: `
+  const [ours, theirs] = [mismatch.reference, mismatch.subject].map((text) => {
+    const said = text.split('\n').find((one) => one.startsWith(line))
+    // The digest behind the number of rows tells a reader nothing.
+    return said?.slice(line.length).replace(/^(\d+) rows .*/, (_, n) => plural(Number(n), 'row'))
+  })
+  const what = `the ${kind} ${/s$/.test(kind) ? 'of ' : ''}${shortName(name)}`
+  // Only in a smallest case is the last step known to matter.
+  const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
+  const isNodes = mismatch.mismatch === 'nodes'
+  const how = ours === theirs ? 'other values' : `${ours} ${isNodes ? 'and' : 'became'} ${theirs}`
+  return isNodes
+    ? `${left} and ${right} differ in ${what}${after}: ${how}`
+    : `the subject ends with a difference in ${what}${after}: ${how}`
+}
+
+function afterStep(step: EventStep | undefined): string {
+  const text = step?.text.trim().replace(OF_SESSION, '$1')
+  return text ? ` after ${clip(text, STATEMENT_LENGTH_MAX)}` : ''
+}
+
+/** Nearly every object of a case is in its own schema. */
+function shortName(name: string): string {
+  return name.replace('${schema}.', '')
 }
 
 type Words = (finding: Headlined) => string | undefined
@@ -135,6 +176,8 @@ const WORDS: Readonly<Record<string, Words>> = {
     const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
     return `drivers cannot read the answer to ${asked}: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
   },
+  state: endState,
+  nodes: endState,
   'lost-commit': ({ mismatch: { summary } }) => `an acknowledged commit is lost: ${summary}`,
 }
 

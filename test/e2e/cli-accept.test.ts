@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { goldeneye, newPlace } from './cli.js'
@@ -34,16 +34,32 @@ SELECT sum(c) FROM t;
 SELECT string_agg(c::VARCHAR, ',' ORDER BY c) FROM t;
 `
 
-test('accepting a wrong write accepts what the same file reads of its data', TIMEOUT, async () => {
-  const place = newPlace()
-  const file = join(place.folder, 'increments.sql')
-  writeFileSync(file, INCREMENTS)
-  const replay = () =>
-    goldeneye(place, ['replay', file, '--subject', 'lab:mutant=update-applied-twice,nodes=1'])
-  const first = await replay()
-  const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
-  expect([first.code, first.stdout]).toEqual([1, expect.stringContaining('type INTEGER (another')])
-  const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
-  expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
-  expect((await replay()).code).toBe(0)
-})
+test(
+  'an accepted write is accepted in other files, and another write is not',
+  TIMEOUT,
+  async () => {
+    const place = newPlace()
+    const replay = (text: string, mutant = 'update-applied-twice') => {
+      const file = join(place.folder, 'increments.sql')
+      writeFileSync(file, text)
+      return goldeneye(place, ['replay', file, '--subject', `lab:mutant=${mutant},nodes=1`])
+    }
+    const first = await replay(INCREMENTS)
+    const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
+    const headline = 'wrong rows are left in t after UPDATE t SET c = c + 1: (1) became (2)'
+    expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
+    const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
+    const added = await goldeneye(place, ['known', 'add', id, ...why])
+    expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('every write like')])
+    expect((await replay(INCREMENTS)).code).toBe(0)
+    const table = 'CREATE TABLE u (n INTEGER DEFAULT 7); INSERT INTO u VALUES (3), (4);'
+    expect((await replay(`${table} UPDATE u SET n = n + 2; SELECT avg(n) FROM u;`)).code).toBe(0)
+    const other = `${table} UPDATE u SET n = DEFAULT; SELECT n FROM u;`
+    expect((await replay(other, 'update-default-keeps-value')).code).toBe(1)
+
+    const file = join(place.folder, added.stdout.trim())
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^UPDATE.*\n/m, ''))
+    const broken = await replay(INCREMENTS)
+    expect([broken.code, broken.stderr]).toEqual([2, expect.stringContaining('`after` names')])
+  },
+)

@@ -3,9 +3,10 @@ import type { Plan } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
+import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
 import { covers } from './covers.js'
-import type { KnownCase } from './load.js'
+import { type KnownCase, stepAfter } from './load.js'
 
 export interface StatementsNotSent {
   readonly known: KnownCase
@@ -18,6 +19,12 @@ export interface PlanWithoutKnown {
   readonly notSent: readonly StatementsNotSent[]
 }
 
+/** Where a mismatch is: behind the whole plan if it has no step. */
+export interface MismatchPlace {
+  readonly plan: Plan
+  readonly stepIndex?: number
+}
+
 /**
  * The known differences that apply to a run. It learns: a mismatch that was recognised only after its reduction is
  * recognised at once the next time.
@@ -28,6 +35,8 @@ export class KnownDifferences {
   private readonly all: readonly KnownCase[]
   private readonly unsent: ReadonlyMap<string, KnownCase>
   private readonly byAnswers: ReadonlyMap<string, KnownCase>
+  /** Those that accept the wrong rows of a write, whichever statement shows them. */
+  readonly writes: ReadonlyMap<KnownCase, WriteKind>
 
   constructor(all: readonly KnownCase[]) {
     // The most specific ones come first, so that a mismatch is not attributed to a more general one.
@@ -37,31 +46,42 @@ export class KnownDifferences {
     this.byAnswers = new Map(
       this.all.flatMap((known) => (known.known.answers ?? []).map((answers) => [answers, known])),
     )
+    this.writes = new Map(
+      this.all.flatMap((one) => {
+        const [at, needsTypes] = [stepAfter(one), one.known.match.types !== undefined]
+        return at === undefined ? [] : [[one, new WriteKind(one.case.plan, at, needsTypes)]]
+      }),
+    )
   }
 
   get isEmpty(): boolean {
     return this.all.length === 0
   }
 
-  find(key: DifferenceKey): KnownCase | undefined {
-    const covering = this.all.find(({ known }) => covers(known.match, key))
-    return covering ?? this.learnt.get(nameOf(key))
+  /** Without a place, `after` is not checked. */
+  find(key: DifferenceKey, place?: MismatchPlace): KnownCase | undefined {
+    const covering = this.all.filter(({ known }) => covers(known.match, key))
+    return [...covering, this.learnt.get(nameOf(key))].find((one) => this.isAfter(one, place))
+  }
+
+  private isAfter(known: KnownCase | undefined, place: MismatchPlace | undefined): boolean {
+    const write = known && this.writes.get(known)
+    return !write || !place || write.firstIn(place.plan, place.stepIndex) !== undefined
   }
 
   /**
    * The known difference that covers a finding, or that was written from it. The name of a finding says less of some statements than
    * `match` does: any INSERT that counts wrong rows has the same. All else that `match` says must hold, because a person may have changed it.
    */
-  ofFinding(
-    { id, status }: Pick<Finding, 'id' | 'status'>,
-    key: DifferenceKey,
-  ): KnownCase | undefined {
+  ofFinding({ id, status, trial, mismatch }: Finding, key: DifferenceKey): KnownCase | undefined {
     if (status === 'unconfirmed') return undefined
+    const place = { plan: trial.evidence.plan, stepIndex: mismatch.stepIndex }
     return (
-      this.find(key) ??
-      this.all.find(({ case: { header }, known: { match } }) => {
-        const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-        return header.finding === id && covers(inAnyStatement, key)
+      this.find(key, place) ??
+      this.all.find((one) => {
+        const inAnyStatement = { ...one.known.match, skeleton: ANY_STATEMENT, types: undefined }
+        const isSame = one.case.header.finding === id && covers(inAnyStatement, key)
+        return isSame && this.isAfter(one, place)
       })
     )
   }
@@ -110,8 +130,8 @@ export class KnownDifferences {
 const STATEMENT_COUNTS = 10
 
 function breadth({ known: { match } }: KnownCase): number {
-  const { oracle, types, shows, limit, missing, change, uses } = match
-  const said = [oracle, types, shows, limit, missing, change, uses]
+  const { oracle, types, shows, limit, missing, change, uses, after } = match
+  const said = [oracle, types, shows, limit, missing, change, uses, after]
   const absent = said.filter((part) => part === undefined)
   const isAny = match.skeleton === ANY_STATEMENT
   return absent.length + (match.kinds === 'any' ? 1 : 0) + (isAny ? STATEMENT_COUNTS : 0)
@@ -119,9 +139,20 @@ function breadth({ known: { match } }: KnownCase): number {
 
 /** Whether it covers every answer to its statement, or the statement ends the endpoint's process. */
 function coversAllThatCanBeSeen({ known: { match } }: KnownCase): boolean {
-  const { oracle, kinds, skeleton: shape, types, shows, limit, missing, change, uses } = match
-  if (shape === ANY_STATEMENT || change !== undefined || uses !== undefined) return false
-  if ([types, limit, missing].some((part) => part !== undefined)) return false
+  const {
+    oracle,
+    kinds,
+    skeleton: shape,
+    types,
+    shows,
+    limit,
+    missing,
+    change,
+    uses,
+    after,
+  } = match
+  const narrowing = [types, limit, missing, change, uses, after]
+  if (shape === ANY_STATEMENT || narrowing.some((part) => part !== undefined)) return false
   const isCrash = kinds !== 'any' && kinds.join() === 'crash'
   return isCrash || (kinds === 'any' && oracle === undefined && shows === undefined)
 }

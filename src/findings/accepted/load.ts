@@ -4,6 +4,7 @@ import { loadCase } from '../../cases/import/load.js'
 import type { Case } from '../../model/case.js'
 import { UsageError } from '../../model/errors.js'
 import type { Known } from '../../model/known.js'
+import { skeleton } from '../../sql/skeleton.js'
 
 export const KNOWN_FOLDER = 'corpus/known'
 
@@ -38,5 +39,20 @@ async function loadOne(file: string, name: string): Promise<KnownCase> {
       'give it the lines `-- known: <issue>`, `-- reason: ...` and `-- match: ...`, or move it',
     )
   }
-  return { name: name.slice(0, -EXTENSION.length), file, known, case: loaded }
+  const one = { name: name.slice(0, -EXTENSION.length), file, known, case: loaded }
+  if (known.match.after !== undefined && stepAfter(one) === undefined) {
+    throw new UsageError(
+      `${file}: no statement of this case has the skeleton that \`after\` names`,
+      'put the write back into the case, or remove after="..." from the line `-- match:`',
+    )
+  }
+  return one
+}
+
+/** The index of the write that `after` names in the case of a known difference. */
+export function stepAfter({ case: { plan }, known: { match } }: KnownCase): number | undefined {
+  const at = plan.steps.findLastIndex(
+    (step) => step.kind === 'statement' && skeleton(step.statement.sql) === match.after,
+  )
+  return at < 0 ? undefined : at
 }

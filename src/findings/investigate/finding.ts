@@ -31,6 +31,14 @@ export interface Finding extends Omit<ReproductionCounts, 'last'> {
   readonly trial: Trial
   /** The cause, decided by votes; undefined where the finding was not seen again, or no vote was taken. */
   readonly attribution?: Attribution
+  /** Set where the mismatch only shows what a step of the smallest case has left in a table. */
+  readonly write?: WrongRows
+}
+
+/** The first step after which a table has wrong rows, and how the rows differ then. */
+export interface WrongRows extends Pick<Mismatch, 'summary' | 'reference' | 'subject'> {
+  readonly stepIndex: number
+  readonly table: string
 }
 
 interface Circumstances {

@@ -1,21 +1,37 @@
+import { compareOutcomes } from '../../judge/compare-outcomes.js'
 import { isOfRows } from '../../model/gravity.js'
+import type { History } from '../../model/history.js'
+import type { Outcome } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
-import { skeleton } from '../../sql/skeleton.js'
-import { splitStatements } from '../../sql/split.js'
-import { isRead, statementKind } from '../../sql/statement-kind.js'
+import { statement } from '../../model/statement.js'
+import { quoteIdentifier } from '../../sql/identifiers.js'
+import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
-import { featuresOfCase, tellingIn, withoutTypes } from '../identity/case-features.js'
 import type { MismatchTrial } from './candidates.js'
-import type { Finding } from './finding.js'
+import type { Finding, WrongRows } from './finding.js'
 import type { Investigation } from './investigate.js'
 
-/** Whether the subject has other data than the reference where a mismatch shows. */
-export function hasWrongData(
-  found: MismatchTrial,
-  sides: Sides,
-  investigation: Investigation,
-): Promise<boolean> {
-  return differAfter(found.trial.evidence.plan, countOf(found), { sides, investigation })
+interface Search {
+  readonly sides: Sides
+  readonly investigation: Investigation
+}
+
+/** Whether a table of the subject has other rows than that of the reference where a mismatch shows. */
+export async function hasWrongRows(found: MismatchTrial, search: Search): Promise<boolean> {
+  return (await wrongTable(upTo(found.trial.evidence.plan, countOf(found)), search)) !== undefined
+}
+
+/**
+ * The finding with the write after which the subject first has other rows than the reference, and with these rows. It stays as it
+ * is where the rows are equal up to the mismatch, so that its answer is wrong by itself.
+ */
+export async function withWrite(finding: Finding, search: Search): Promise<Finding> {
+  const { status, mismatch, trial } = finding
+  // In a flaky case the write is there by chance.
+  if (status !== 'confirmed' || !isOfRows(mismatch.mismatch) || trial.evidence.concurrent)
+    return finding
+  const write = await unlessCutShort(() => firstWrongWrite(finding, search))
+  return write ? { ...finding, write } : finding
 }
 
 /** How many steps are run again. The step of the mismatch is included only for wrong rows; otherwise it may hang or crash the server. */
@@ -24,107 +40,78 @@ function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): n
   return isOfRows(mismatch) ? stepIndex + 1 : stepIndex
 }
 
-/**
- * The index of the step after which the subject first has other data than the reference. Undefined where the data are equal up to
- * the mismatch, so that its answer is wrong by itself, and where the search takes longer than a reduction may.
- */
-export async function wrongWriteIn(
-  found: MismatchTrial,
-  sides: Sides,
-  investigation: Investigation,
-): Promise<number | undefined> {
-  const { plan, concurrent } = found.trial.evidence
-  const { nowMs, reduceBudgetMs, signal } = investigation
+/** Undefined also where the search takes longer than a reduction may. */
+async function firstWrongWrite(finding: Finding, search: Search): Promise<WrongRows | undefined> {
+  const { plan } = finding.case
+  const { nowMs, reduceBudgetMs } = search.investigation
   const deadlineMs = nowMs() + reduceBudgetMs
-  if (concurrent || !(await hasWrongData(found, sides, investigation))) return undefined
-  let [equal, different] = [0, countOf(found)]
-  while (different - equal > 1) {
-    if (signal.aborted || nowMs() > deadlineMs) return undefined
+  let [equal, different] = [0, countOf(finding)]
+  let table = await wrongTable(upTo(plan, different), search)
+  while (table !== undefined && different - equal > 1) {
+    if (nowMs() > deadlineMs) return undefined
     const middle = Math.floor((equal + different) / 2)
-    if (await differAfter(plan, middle, { sides, investigation })) different = middle
-    else equal = middle
+    const earlier = await wrongTable(upTo(plan, middle), search)
+    if (earlier === undefined) equal = middle
+    else [different, table] = [middle, earlier]
   }
-  return equal
+  return table === undefined ? undefined : rowsOf(table, upTo(plan, different), search)
 }
 
-async function differAfter(
-  plan: Plan,
-  count: number,
-  { sides, investigation }: { readonly sides: Sides; readonly investigation: Investigation },
-): Promise<boolean> {
+function upTo(plan: Plan, count: number): Plan {
+  return { ...plan, steps: plan.steps.slice(0, count), features: [] }
+}
+
+const ROWS = 'rows:'
+
+/** Definitions do not count: a server may describe every table in its own way, which says nothing of its rows. */
+async function wrongTable(plan: Plan, { sides, investigation }: Search) {
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
-  if (ofState.length === 0) return false
-  const beginning = { ...plan, steps: plan.steps.slice(0, count), features: [] }
-  return mismatchOf(await tryPlan(beginning, sides, ofState, investigation.settings)) !== undefined
+  if (ofState.length === 0) return undefined
+  const trial = await tryPlan(plan, sides, ofState, investigation.settings)
+  const { reference, subject, unrepeated } = trial.evidence
+  const states = mismatchOf(trial) ? [reference, subject].flatMap(objectsOf) : []
+  return states
+    .flatMap((objects) => [...objects.keys()])
+    .filter((name) => name.startsWith(ROWS) && !unrepeated?.objects.includes(name))
+    .find((name) => new Set(states.map((objects) => objects.get(name))).size > 1)
+    ?.slice(ROWS.length)
 }
 
-/** A plan without the steps of the same shape as this one, so that nothing in it follows from their fault. */
-export function withoutShapeOf(plan: Plan, stepIndex: number): Plan {
-  const shape = shapeOf(plan.steps[stepIndex])
-  return without(plan, (step) => shape !== undefined && shapeOf(step) === shape)
+function objectsOf({ state }: History): readonly ReadonlyMap<string, string>[] {
+  return state.flatMap((report) => (report.kind === 'state' ? [report.objects] : []))
 }
 
-/** A cause that leaves wrong data, which later statements only show. */
-export class WrongWrite {
-  private readonly kind: string | undefined
-  /** The features of the write itself, without types. */
-  private readonly features: readonly string[]
-  /** The types that the smallest case needs, which are often those of a table. */
-  private readonly types: readonly string[]
+const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
 
-  /** `stepIndex` is the write in the smallest case of the finding. */
-  constructor(
-    readonly cause: string,
-    { case: { plan }, reduction }: Finding,
-    stepIndex: number,
-  ) {
-    const upTo = plan.steps.slice(0, stepIndex + 1)
-    const all = reduction?.minimal ? tellingIn(featuresOfCase({ ...plan, steps: upTo })) : []
-    this.kind = kindOfWrite(upTo.at(-1))
-    this.features = withoutTypes(featuresOfCase({ ...plan, steps: upTo.slice(-1) }))
-    this.types = all.filter((one) => one.startsWith('type:'))
+/**
+ * Reads a table on each node, as text, so that no fault of a type on the wire is in the way. Undefined where it is right: then the
+ * subject only computes the digest of its rows wrongly.
+ */
+async function rowsOf(table: string, plan: Plan, search: Search): Promise<WrongRows | undefined> {
+  const { sides, investigation } = search
+  const name = table.replaceAll(/(?<=^|\.)(?!\$\{)[^.]+/g, (part) => quoteIdentifier(part))
+  const query = statement(`SELECT CAST(COLUMNS(*) AS VARCHAR) FROM ${name}`)
+  const nodes = Array.from({ length: Math.max(1, sides.subject.facts.nodes.length) }, (_, at) => at)
+  const readers = nodes.map((node) => ({ name: `goldeneye_reader_${node}`, node }))
+  const reads = readers.map(
+    (one): Step => ({ kind: 'statement', session: one.name, statement: query }),
+  )
+  const sessions = [...plan.sessions, ...readers]
+  const read = { ...plan, sessions, steps: [...plan.steps, ...reads] }
+  const { reference, subject } = (await tryPlan(read, sides, [], investigation.settings)).evidence
+  for (let at = plan.steps.length; at < read.steps.length; at += 1) {
+    const [right, said] = [reference, subject].map(({ records }) => records[at]?.outcomes[0])
+    const compared = compareOutcomes(right, said, { comparison: AS_BAG, profile: sides.profile })
+    if (compared.kind !== 'different') continue
+    const { difference } = compared
+    const summary = isOfRows(difference.mismatch) ? difference.summary : absence(right, said)
+    if (summary) return { ...difference, summary, table, stepIndex: plan.steps.length - 1 }
   }
-
-  /** Whether such a write is among the steps up to a mismatch. */
-  isBefore({ trial, mismatch: { stepIndex = Infinity } }: MismatchTrial): boolean {
-    const { plan } = trial.evidence
-    const steps = plan.steps.slice(0, stepIndex + 1)
-    if (!steps.some((step) => this.isLike(step, plan))) return false
-    const features = featuresOfCase({ ...plan, steps })
-    return this.types.every((one) => features.has(one))
-  }
-
-  leftOutOf(plan: Plan): Plan {
-    return without(plan, (step) => this.isLike(step, plan))
-  }
-
-  private isLike(step: Step, plan: Plan): boolean {
-    const texts = step.kind === 'statement' ? splitStatements(step.statement.sql) : []
-    if (!texts.some(({ text }) => statementKind(text) === this.kind)) return false
-    const own = featuresOfCase({ ...plan, steps: [step] })
-    return this.features.every((one) => own.has(one))
-  }
+  return undefined
 }
 
-/** Undefined for a read, and for a CREATE: a server may describe every table in its own way, which says nothing of its rows. */
-function kindOfWrite(step: Step | undefined): string | undefined {
-  if (step?.kind !== 'statement' || isRead(step.statement.sql)) return undefined
-  const kind = statementKind(step.statement.sql)
-  return kind.startsWith('CREATE') ? undefined : kind
-}
-
-function without(plan: Plan, isWrong: (step: Step) => boolean): Plan {
-  const steps = plan.steps.flatMap((step): readonly Step[] => {
-    if (step.kind !== 'statement' || !isWrong(step)) return [step]
-    // Left out alone, a ROLLBACK would leave its transaction open for everything after it.
-    const statement = { ...step.statement, sql: 'COMMIT' }
-    return shapeOf(step) === 'ROLLBACK' ? [{ ...step, statement }] : []
-  })
-  return { ...plan, steps }
-}
-
-function shapeOf(step: Step | undefined): string | undefined {
-  if (step?.kind !== 'statement') return undefined
-  const { sql } = step.statement
-  return statementKind(sql) === 'ROLLBACK' ? 'ROLLBACK' : skeleton(sql)
+function absence(right: Outcome | undefined, said: Outcome | undefined): string | undefined {
+  const isMissing = (one?: Outcome) => one?.kind === 'error' && one.errorClass === 'catalog'
+  if (isMissing(right)) return said?.kind === 'rows' ? 'the table should not exist' : undefined
+  return isMissing(said) ? 'the table is missing' : undefined
 }

@@ -7,7 +7,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { statementWithoutEffect } from '../../../src/findings/attribution/without-effect.js'
-import { wrongWriteIn } from '../../../src/findings/investigate/wrong-write.js'
+import { hasWrongRows } from '../../../src/findings/investigate/wrong-write.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import type { StepRecord } from '../../../src/model/history.js'
 import { statementsOf } from '../../../src/model/plan.js'
@@ -25,6 +25,7 @@ import {
   wrongCells,
 } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { accepted } from './accepted.js'
 import { FROM, Recorded } from './recorded.js'
 
 const two = twoDuckDBs('several')
@@ -35,10 +36,11 @@ async function lookedInto(
   lie: Lie,
   honest: Target = two.honest,
   oracles: readonly Oracle[] = [differential],
+  known = new KnownDifferences([]),
 ) {
   const sides = { reference: two.reference, subject: lyingTarget(honest, lie), profile: duckdb }
   const options = {
-    ...{ settings: two.settings, oracles, known: new KnownDifferences([]) },
+    ...{ settings: two.settings, oracles, known },
     // The clock stands still, so that no reduction ends early.
     ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
     ...{ signal: new AbortController().signal, perturbed: async () => [], grammar: duckdbGrammar },
@@ -51,6 +53,8 @@ async function lookedInto(
     cases: cases.map((texts) => texts.join('; ')),
     causes: new Set(record.causes).size,
     diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
+    writes: record.findings.map(({ write }) => write && `${write.table}: ${write.summary}`),
+    accepted: [...new Set(record.known.map(({ known }) => known.name))],
   }
 }
 
@@ -277,6 +281,8 @@ test('a sound catalog is not called broken where the query of its check is compu
 
 const COUNTER = 'CREATE TABLE t (c INTEGER); INSERT INTO t VALUES (0), (5);'
 
+const BOTH = [differential, state]
+
 /** As a server that applies each increment twice. */
 const countsTwice = (target: Target) =>
   mistakenTarget(target, (sql) => sql.replace(/(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
@@ -290,7 +296,7 @@ INSERT INTO t VALUES (9); UPDATE t SET c = c + 1 WHERE c > 2
 ;
 SELECT sum(c) FROM t;
 UPDATE t SET c = c + 1 WHERE c < 2; DELETE FROM t WHERE c = 1;`
-  const { cases } = await lookedInto(text, NO_LIE, countsTwice(two.honest), [differential, state])
+  const { cases } = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH)
   expect(cases).toEqual([expect.stringContaining('UPDATE')])
 })
 
@@ -299,7 +305,7 @@ test('a fault of a query is still found behind the data that a known write has l
 UPDATE t SET c = c + 1; SELECT c FROM t;
 UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('max(', 'min('))
-  const { cases, causes } = await lookedInto(text, NO_LIE, subject, [differential, state])
+  const { cases, causes } = await lookedInto(text, NO_LIE, subject, BOTH)
   expect([cases, causes]).toEqual([
     [expect.stringContaining('UPDATE'), expect.stringMatching(/^(?!.*UPDATE).*max\(/s)],
     2,
@@ -314,7 +320,7 @@ BEGIN; DELETE FROM t; ROLLBACK; SELECT count(*) FROM t;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) =>
     sql.replace('ROLLBACK', 'COMMIT'),
   )
-  const { cases } = await lookedInto(text, NO_LIE, subject, [differential, state])
+  const { cases } = await lookedInto(text, NO_LIE, subject, BOTH)
   expect(cases).toContainEqual(expect.stringMatching(/^(?!.*UPDATE).*ROLLBACK; SELECT/s))
 })
 
@@ -326,8 +332,67 @@ UPDATE u SET s = upper(s); SELECT a + 1, s FROM u;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) =>
     sql.replace('= upper(', '= lower('),
   )
-  const { cases, causes } = await lookedInto(text, NO_LIE, subject, [differential, state])
+  const { cases, causes } = await lookedInto(text, NO_LIE, subject, BOTH)
   expect([cases.at(-1), causes]).toEqual([expect.stringContaining('upper('), 2])
+})
+
+test.each([
+  ['a query', 'SELECT sum(c) FROM "a b";'],
+  ['only the end state', ''],
+])('the rows that a write leaves wrong are read where %s shows them', async (_, query) => {
+  const text = `CREATE TABLE "a b" (c INTEGER); INSERT INTO "a b" VALUES (0);
+UPDATE "a b" SET c = c + 1; ${query}`
+  const { writes } = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH)
+  expect(writes).toEqual([expect.stringMatching(/^\$\{schema\}\..+: \(1\) became \(2\)$/)])
+})
+
+test('a table that a ROLLBACK leaves is named', async () => {
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
+  const text = 'BEGIN; CREATE TABLE t (c INTEGER); ROLLBACK;'
+  const { writes } = await lookedInto(text, NO_LIE, subject, [state])
+  expect(writes).toEqual(['${schema}.t: the table should not exist'])
+})
+
+test('no write is blamed where only the digest of right rows is wrong', async () => {
+  const subject = mistakenTarget(two.honest, (sql) => sql.replaceAll('sum(', '1 + sum('))
+  const wrongDigest: Target = {
+    ...lyingTarget(subject, NO_LIE),
+    state: async (scope) =>
+      (await subject.state(scope)).map((report) => {
+        if (report.kind !== 'state') return report
+        const objects = [...report.objects].map(([name, text]) => [name, `${text}0`] as const)
+        return { ...report, objects: new Map(objects) }
+      }),
+  }
+  const { writes } = await lookedInto(`${COUNTER} SELECT sum(c) FROM t;`, NO_LIE, wrongDigest, BOTH)
+  expect(writes).toEqual([undefined])
+})
+
+/** As `known add` writes it. */
+function acceptedIncrement(): KnownDifferences {
+  const after = 'after="UPDATE i1 SET i2 = i2 + INTEGER"'
+  const one = accepted(`kind=value skeleton="SELECT i1 FROM i2" ${after}`, 'increments')
+  const text = 'CREATE TABLE t (c INTEGER); INSERT INTO t VALUES (0); UPDATE t SET c = c + 1;'
+  return new KnownDifferences([{ ...one, case: parseCase(`${text} SELECT c FROM t;`, 'k.sql') }])
+}
+
+test('an accepted write is accepted in every statement that reads its rows, and nothing else is', async () => {
+  const text = `${COUNTER}
+UPDATE t SET c = c + 3 WHERE c > 2; SELECT sum(c) FROM t; DELETE FROM t WHERE c = 8;
+SELECT max(c) FROM t;`
+  const twice = countsTwice(two.honest)
+  const alone = await lookedInto(text, NO_LIE, twice, BOTH, acceptedIncrement())
+  expect([alone.cases, alone.accepted]).toEqual([[], ['increments']])
+  const subject = mistakenTarget(twice, (sql) => sql.replace('sum(', '1 + sum('))
+  const second = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  expect(second.cases).toEqual([expect.stringMatching(/^(?!.*UPDATE).*sum\(/s)])
+})
+
+test('the query of an accepted write is not accepted behind another write', async () => {
+  const text = `${COUNTER} UPDATE t SET c = c - 1; SELECT c FROM t;`
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace('c - ', 'c - 1 - '))
+  const { cases, accepted } = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  expect([cases, accepted]).toEqual([[expect.stringContaining('c - ')], []])
 })
 
 test('the search for a wrong write does not send again what was never answered', async () => {
@@ -351,7 +416,8 @@ test('the search for a wrong write does not send again what was never answered',
     ...{ signal: new AbortController().signal, perturbed: async () => [] },
   }
   expect(found?.mismatch.mismatch).toBe('hang')
-  expect(found && (await wrongWriteIn({ trial, ...found }, sides, how))).toBeUndefined()
+  const search = { sides, investigation: how }
+  expect(found && (await hasWrongRows({ trial, ...found }, search))).toBe(false)
   expect(sent).toBe(1)
 })
 

@@ -132,3 +132,40 @@ test('a wrong format names the statement and its delivery', () => {
     'results come as text at SELECT 1.50 with the delivery extended results=binary',
   )
 })
+
+const UPDATE = { text: 'UPDATE t SET c = c + 1' }
+
+test('a query that only reads wrong rows is not blamed for them', () => {
+  const sides = { session: 'a', reference: '', subject: '' }
+  const steps = [UPDATE.text, 'SELECT max(c) FROM t'].map((text) => ({ ...sides, text }))
+  const write = { stepIndex: 0, table: '${schema}.t', summary: '(1) became (2)' }
+  expect(headline({ mismatch: 'value', stepIndex: 1 }, {}, { steps, write })).toBe(
+    'wrong rows are left in t after UPDATE t SET c = c + 1: (1) became (2)',
+  )
+})
+
+test.each([
+  ['state', 'rows', '2 rows 1:2', '1 rows 3:4', 'the rows of t: 2 rows became 1 row'],
+  ['state', 'rows', '1 rows 1:2', '1 rows 3:4', 'the rows of t: other values'],
+  ['state', 'view', 'absent', 'SELECT 1', 'the view t: absent became SELECT 1'],
+  [
+    'nodes',
+    'rows',
+    '2 rows 1:2',
+    '0 rows ',
+    'n1 and n2 differ in the rows of t: 2 rows and 0 rows',
+  ],
+] as const)(
+  'an end state is told without digests: %s, %s, %s, %s',
+  (kind, of, left, right, end) => {
+    const name = `${of}:\${schema}.t`
+    const mismatch = {
+      ...{ mismatch: kind, stepIndex: undefined, summary: `${name} differs between n1 and n2` },
+      ...{ reference: `n1\n${name}: ${left}`, subject: `n2\n${name}: ${right}` },
+    }
+    expect(headline(mismatch, UPDATE).slice(-end.length)).toBe(end)
+    expect(headline(mismatch, UPDATE, { reduced: { minimal: true } })).toContain(
+      ' t after UPDATE t SET c = c + 1: ',
+    )
+  },
+)

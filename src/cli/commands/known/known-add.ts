@@ -6,7 +6,6 @@ import { isDay } from '../../../cases/known-header.js'
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
 import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
-import { covers } from '../../../findings/accepted/covers.js'
 import { KnownDifferences } from '../../../findings/accepted/known-differences.js'
 import { isExpired } from '../../../findings/accepted/known-events.js'
 import { type KnownCase, loadKnown } from '../../../findings/accepted/load.js'
@@ -45,7 +44,8 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
     noteLine(`${caseName(word)}: ${found}`)
     return EXIT.inconclusive
   }
-  const there = accepted.find(({ known }) => covers(known.match, found.sighting))
+  const place = { plan: found.case.plan, stepIndex: found.stepIndex }
+  const there = new KnownDifferences(accepted).find(found.sighting, place)
   if (there) {
     printLine(`this is a known difference already: ${there.file}`)
     const { issue, reason } = there.known
@@ -54,13 +54,14 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
     return EXIT.agree
   }
   const known = knownCase(found, said, flags)
-  const { change, skeleton, shows } = known.header.known.match
+  const { change, skeleton, shows, after } = known.header.known.match
   const cause = change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
   const otherwise =
     (cause && slugged(cause)) ||
     slugOf(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
+  if (after !== undefined) noteLine(`it accepts wrong rows after every write like ${after}`)
   if (isExpired(said.expires, today()))
     noteLine(`--expires ${said.expires} is over already; known check will say so`)
   return EXIT.agree

@@ -3,6 +3,7 @@ import { causeMatch } from '../../../findings/accepted/cause-match.js'
 import { habitMatch } from '../../../findings/accepted/habit-match.js'
 import type { KnownCase } from '../../../findings/accepted/load.js'
 import type { DifferenceKey } from '../../../findings/identity/difference-key.js'
+import { WriteKind } from '../../../findings/identity/write-kind.js'
 import type { Case } from '../../../model/case.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
 import type { TargetFacts } from '../../../model/target.js'
@@ -12,6 +13,7 @@ import { seenKnown } from '../../../report/known.js'
 import { readRun } from '../../../report/render.js'
 import type { RunSummary } from '../../../report/summary.js'
 import { titleOf } from '../../../report/words.js'
+import { skeleton } from '../../../sql/skeleton.js'
 
 interface RecordedFinding {
   readonly finding: FindingSummary
@@ -43,6 +45,8 @@ export interface Observed {
   readonly case: Case
   readonly sighting: DifferenceKey
   readonly stepIndex: number | undefined
+  /** The step of a smallest case that leaves wrong rows. */
+  readonly writeIndex?: number
   readonly answers: readonly string[]
   readonly profile: string
   /** Whether the sides are two versions of standalone DuckDB. Then a change is accepted in all statements. */
@@ -60,21 +64,29 @@ export function knownCase(
   flags: { readonly anyTypes?: boolean } = {},
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
-  const { oracle, kind, skeleton, types, shows, limit } = sighting
+  const { oracle, kind, types, shows, limit } = sighting
   // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
   const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
   const everywhere = (isUpgrade && causeMatch(sighting)) || habitMatch(sighting)
   const match: KnownMatch = everywhere ?? {
     oracle,
     kinds: [kind],
-    skeleton,
+    skeleton: sighting.skeleton,
     ...(!flags.anyTypes && { types }),
     ...(hasShows && { shows }),
     ...(limit !== undefined && { limit }),
+    ...(!isUpgrade && afterOf(found)),
   }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
   const known = { ...said, applies, match, ...(answers.length > 0 && { answers }) }
   return { ...whole, header: { ...whole.header, oracle, kind, known } }
+}
+
+/** To accept the wrong rows after any plain INSERT would accept nearly every fault. */
+function afterOf({ case: { plan }, writeIndex = -1 }: Observed): Pick<KnownMatch, 'after'> {
+  const step = plan.steps[writeIndex]
+  const isTelling = step?.kind === 'statement' && new WriteKind(plan, writeIndex, true).isTelling
+  return isTelling ? { after: skeleton(step.statement.sql) } : {}
 }
 
 /** A finding as its run recorded it; undefined where the log of an earlier version does not say enough. */
@@ -85,6 +97,7 @@ export function recorded({ finding, run }: RecordedFinding): Observed | undefine
     case: parseCase(finding.case, finding.id),
     sighting: { oracle: finding.oracle, kind, ...finding.sighting },
     stepIndex: finding.mismatch.stepIndex,
+    writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),

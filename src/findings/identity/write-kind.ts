@@ -1,0 +1,56 @@
+import type { Plan, Step } from '../../model/plan.js'
+import { splitStatements } from '../../sql/split.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { featuresOfCase, tellingIn, withoutTypes } from './case-features.js'
+
+/** The writes that are like one of a smallest case: of its kind, with its features, in a case with its types. */
+export class WriteKind {
+  private readonly kind: string | undefined
+  private readonly features: readonly string[]
+  /** These are often those of a table, and not in the write itself. */
+  private readonly types: readonly string[]
+
+  /** Without `needsTypes` the case has its types by chance. */
+  constructor(plan: Plan, stepIndex: number, needsTypes: boolean) {
+    const steps = plan.steps.slice(0, stepIndex + 1)
+    const all = needsTypes ? tellingIn(featuresOfCase({ ...plan, steps })) : []
+    this.kind = kindsOf(steps.at(-1)).at(-1)
+    this.features = withoutTypes(featuresOfCase({ ...plan, steps: steps.slice(-1) }))
+    this.types = all.filter((one) => one.startsWith('type:'))
+  }
+
+  /** False for a plain INSERT, which stands before nearly every mismatch. */
+  get isTelling(): boolean {
+    return this.features.length + this.types.length > 0
+  }
+
+  /** The index of the first such write among the steps up to this one; undefined where there is none. */
+  firstIn(plan: Plan, stepIndex = Number.POSITIVE_INFINITY): number | undefined {
+    const steps = plan.steps.slice(0, stepIndex + 1)
+    const first = steps.findIndex((step) => this.isLike(step, plan))
+    if (first < 0) return undefined
+    const features = featuresOfCase({ ...plan, steps })
+    return this.types.every((one) => features.has(one)) ? first : undefined
+  }
+
+  leftOutOf(plan: Plan): Plan {
+    const steps = plan.steps.flatMap((step): readonly Step[] => {
+      if (step.kind !== 'statement' || !this.isLike(step, plan)) return [step]
+      // Left out alone, a ROLLBACK would leave its transaction open for everything after it.
+      const statement = { ...step.statement, sql: 'COMMIT' }
+      return kindsOf(step).join() === 'ROLLBACK' ? [{ ...step, statement }] : []
+    })
+    return { ...plan, steps }
+  }
+
+  private isLike(step: Step, plan: Plan): boolean {
+    if (!kindsOf(step).some((kind) => kind === this.kind)) return false
+    const own = featuresOfCase({ ...plan, steps: [step] })
+    return this.features.every((one) => own.has(one))
+  }
+}
+
+function kindsOf(step: Step | undefined): readonly string[] {
+  if (step?.kind !== 'statement') return []
+  return splitStatements(step.statement.sql).map(({ text }) => statementKind(text))
+}
