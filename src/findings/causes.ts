@@ -84,50 +84,65 @@ export class Causes {
    * cause, which is its own where no earlier finding has the same.
    */
   add(finding: FoundCase, first: DifferenceKey, key: DifferenceKey): string {
-    const { plan } = finding.case
-    const isMinimal = finding.reduction?.minimal === true
-    const features = featuresOf(finding)
-    const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
-    // Where the statement does not matter, what it has in common with an earlier one does not either.
-    const family = (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key)
-    const type = wrongTypeOf(key)
-    // A server has separate code for each delivery of a type, so each may have its own fault.
-    const sent = isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`
-    const computed = isMinimal && computedOf(key, needs)
-    const faults = faultsOf(plan, key, finding.attribution?.diagnosis)
-    // A smallest case has nothing by chance. So of two, one with all features of the other has its cause.
+    const traits = traitsOf(finding, key)
+    const alike = alikeOf(first)
+    const same = this.sameAs(traits)
+    const upstream = same === undefined ? this.behind(traits, first) : undefined
+    const id = same ?? upstream ?? finding.id
+    const isCounted = upstream === undefined && !isUnsent(finding.case.plan, key)
+    const isUsual = this.count(alike, id, isCounted) >= SAME_IN_A_ROW
+    this.explain(id, [formOf(first), first.kind !== 'value' && mannerOf(first), isUsual && alike])
+    this.explainByCase(id, traits, upstream !== undefined)
+    return id
+  }
+
+  /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
+  private sameAs(traits: Traits): string | undefined {
+    const { finding, key, features, family, type, sent, computed, faults } = traits
     const looks = [...symptomsOf(key), ...faults, ...errorsOf(key, features), sent || type]
-    const same =
+    return (
       this.find([finding.id, ...looks, family, computed], () => features) ??
       this.narrower(family, features)
-    const upstream = !same && finding.reduction && this.find(upstreamOf(plan, key), () => NOTHING)
-    const id = same ?? (upstream || finding.id)
-    const alike = (first.kind === 'value' && mannerOf(first)) || symptomOf(first)
+    )
+  }
 
-    // Rules for differences that look like this finding.
+  /**
+   * A cause from which the finding may follow, without proof. A case that did not become small in time cannot show that it is
+   * anything new, so it goes with the last finding that looked alike.
+   */
+  private behind({ finding, key, features }: Traits, first: DifferenceKey): string | undefined {
+    if (!finding.reduction) return undefined
+    const upstream = this.find(upstreamOf(finding.case.plan, key), () => NOTHING)
+    return upstream ?? (features.has(UNREDUCED) ? this.lastLike(first) : undefined)
+  }
+
+  /** The cause of the last finding that looked like this difference. */
+  lastLike(key: DifferenceKey): string | undefined {
+    return this.inARow.get(alikeOf(key))?.id
+  }
+
+  private explainByCase(id: string, traits: Traits, isOnlyBehind: boolean): void {
+    const { finding, key, features, needs, family, type, sent, computed, faults } = traits
+    const { plan } = finding.case
+    const isFirst = id === finding.id
     this.explain(id, [
       finding.id,
-      formOf(first),
       formOf(key),
-      first.kind !== 'value' && mannerOf(first),
       (isOfAnyStatement(key) || key.kind === 'invariant') && symptomOf(key),
       !key.uses?.length && alwaysOf(key),
-      !isUnsent(plan, key) && this.count(alike, id) >= SAME_IN_A_ROW && alike,
     ])
-    // Rules for its fault. Only the first finding of a cause adds them, because a later one may show a second fault as well.
-    if (id === finding.id) this.explain(id, [...faults, computed])
-    // Rules for cases with the features that it needs. How a type is sent says nothing of lost rows, or of the other columns of a row.
-    if (!upstream && needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
-    if (!upstream) this.explain(id, errorsOf(key, needs))
+    // A later finding of a cause may show a second fault as well.
+    if (isFirst) this.explain(id, [...faults, computed])
+    if (!isOnlyBehind) {
+      // How a type is sent says nothing of lost rows, or of the other columns of a row.
+      if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
+      this.explain(id, errorsOf(key, needs))
+    }
     // A value that is only wrong in binary or in COPY says nothing of other queries.
+    const deliveries = finding.reduction?.minimal ? deliveriesIn(features) : NOTHING
     if (key.kind === 'value' && selectsValue(plan, key))
-      this.explain(
-        id,
-        [symptomOf(key), alwaysOf(key)],
-        isMinimal ? deliveriesIn(features) : NOTHING,
-      )
-    if (!isFleeting(finding)) this.explainByFeatures(id, plan, key, id === finding.id)
-    return id
+      this.explain(id, [symptomOf(key), alwaysOf(key)], deliveries)
+    if (!isFleeting(finding)) this.explainByFeatures(id, plan, key, isFirst)
   }
 
   /** What was seen and cannot be run again explains all that looks like it. */
@@ -174,11 +189,35 @@ export class Causes {
     return rules.find(({ needs }) => isAllIn(needs, there))?.id
   }
 
-  private count(look: string, id: string): number {
+  /** How many findings in a row with this look have had this cause. */
+  private count(look: string, id: string, isCounted: boolean): number {
     const last = this.inARow.get(look)
-    const times = last?.id === id ? last.times + 1 : 1
+    const times = (last?.id === id ? last.times : 0) + Number(isCounted)
     this.inARow.set(look, { id, times })
     return times
+  }
+}
+
+function alikeOf(key: DifferenceKey): string {
+  return (key.kind === 'value' && mannerOf(key)) || symptomOf(key)
+}
+
+type Traits = ReturnType<typeof traitsOf>
+
+/** What the smallest case of a finding says of its cause. */
+function traitsOf(finding: FoundCase, key: DifferenceKey) {
+  const { plan } = finding.case
+  const features = featuresOf(finding)
+  const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
+  const type = wrongTypeOf(key)
+  return {
+    ...{ finding, key, features, needs, type },
+    // Where the statement does not matter, what it has in common with an earlier one does not either.
+    family: (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key),
+    // A server has separate code for each delivery of a type, so each may have its own fault.
+    sent: isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
+    computed: finding.reduction?.minimal === true && computedOf(key, needs),
+    faults: faultsOf(plan, key, finding.attribution?.diagnosis),
   }
 }
 

@@ -1,4 +1,5 @@
 import type { LostConnection } from '../execute/execute.js'
+import { TargetLost } from '../model/errors.js'
 import type { CaseId } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { RunEvent } from '../report/events.js'
@@ -122,18 +123,21 @@ export class Findings {
 
   /**
    * Puts the differences of a trial into the queue, without those that are accepted or explained. Gives the trial as it was judged
-   * in the end, and the step after which everything may follow from a difference.
+   * in the end, and the step after which everything may follow from a difference. With `isFurther` the log has a difference of this case
+   * already, and one that is written after the end of its case would be listed as not followed up.
    */
   async consider(
     asRun: Trial,
     from: CaseId,
+    isFurther = false,
   ): Promise<{ readonly trial: Trial; readonly blockedAt: number | undefined }> {
     const trial = await this.withoutUnrepeated(asRun)
     const { all, blockedAt } = this.differencesIn(trial)
     const lateFrom = await this.lateFrom(all, trial, from)
     const isRight = ({ mismatch: { stepIndex } }: CaseDifference) =>
       lateFrom === undefined || (stepIndex !== undefined && stepIndex < lateFrom)
-    for (const difference of all.filter(isRight)) this.add({ difference, others: all, trial, from })
+    for (const difference of all.filter(isRight))
+      this.add({ difference, others: all, trial, from }, isFurther)
     for (const lost of await this.losses.beyond(all, this.settings)) this.add(lost)
     return { trial, blockedAt: lateFrom === undefined ? blockedAt : undefined }
   }
@@ -198,7 +202,7 @@ export class Findings {
     return this.causes.explaining(difference) ?? this.elsewhere.explaining(difference, true)
   }
 
-  private add(waiting: WaitingDifference): void {
+  private add(waiting: WaitingDifference, isFurther = false): void {
     const { difference, from } = waiting
     const { known, key, oracle, mismatch } = difference
     if (known) {
@@ -208,7 +212,7 @@ export class Findings {
     const answers = answersId(waiting.trial.evidence, mismatch) ?? ''
     const cause = this.explaining(difference) ?? this.byAnswers.get(answers)
     if (cause !== undefined) this.record.again(cause, waiting)
-    else if (this.queue.add(waiting) && !this.losses.isWritten(difference))
+    else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
       this.record.seen({ oracle, mismatch }, textOf(difference), from)
   }
 
@@ -237,8 +241,11 @@ export class Findings {
     const last = { ...this.settings, signal: this.options.end }
     for (const [waiting, observed] of await this.losses.left(this.queue.all, last, because)) {
       this.queue.forget(waiting)
+      const { key } = waiting.difference
       const cause = this.explaining(waiting.difference)
-      if (cause === undefined) this.asSeen(waiting, observed)
+      // What has ended the endpoint is a cause of its own. Otherwise only the time was lacking to tell.
+      const like = because instanceof TargetLost ? undefined : this.causes.lastLike(key)
+      if (cause === undefined) this.asSeen(waiting, observed, like)
       else this.record.again(cause, waiting)
     }
     const listed = new Set<string>()
@@ -257,7 +264,7 @@ export class Findings {
     if (difference) this.asSeen({ difference, others, trial, from }, observed)
   }
 
-  private asSeen(waiting: WaitingDifference, observed: string): void {
+  private asSeen(waiting: WaitingDifference, observed: string, like?: string): void {
     const { trial, from, difference } = waiting
     const { oracle, mismatch } = difference
     const found = upToMismatch({ trial, oracle, mismatch }, this.sides)
@@ -266,9 +273,10 @@ export class Findings {
       sides: this.sides,
       observed,
     })
-    this.ids.add(finding.id)
-    this.causes.addSeen(finding.id, difference.key)
-    this.record.finding(finding, finding.id, waiting)
+    const cause = like ?? finding.id
+    this.ids.add(cause)
+    this.causes.addSeen(cause, difference.key)
+    this.record.finding(finding, cause, waiting)
   }
 
   private lookInto(waiting: WaitingDifference): Promise<void> {
@@ -276,7 +284,7 @@ export class Findings {
     const { from } = waiting
     const place: InvestigatorPlace = {
       ...{ sides, known: options.known, causes, writes, origin: this.originOf(from) },
-      consider: (trial) => this.consider(trial, from),
+      consider: (trial) => this.consider(trial, from, true),
       recognises: (trial) => this.recognises(trial, from),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
       tell: (cause, told) => this.record.finding(told, cause, waiting),

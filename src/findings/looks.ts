@@ -123,7 +123,8 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   'stale-read': asShown,
   // Types share the code that drops a fraction or forgets infinity.
   value: ({ shows }) => {
-    const how = shows.replace(/^.*: /, '')
+    // An unsigned number that wraps at half of its range keeps its digits.
+    const how = shows.replace(/^U\w*INT\w*\b.*: sign$/, 'wrapped').replace(/^.*: /, '')
     return !VAGUE.test(how) && how
   },
   // A row with one wrong length is unreadable in whichever way its other bytes make it. NoData describes a statement without rows.

@@ -71,12 +71,7 @@ export function differencePattern(
     case 'tag':
       return plain(`${lastLine(mismatch.reference)} became ${lastLine(mismatch.subject)}`)
     case 'error-class':
-      return (
-        aboutSqlstates(mismatch) ?? {
-          ...plain(answers(evidence, mismatch)),
-          ...(mismatch.summary.startsWith('SQLSTATE ') && { fault: 'a wrong SQLSTATE' }),
-        }
-      )
+      return wrongClass(evidence, mismatch)
     case 'outcome':
     case 'crash':
     case 'hang':
@@ -87,10 +82,14 @@ export function differencePattern(
 
 const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 
-/** How an endpoint chooses its SQLSTATEs is one finding for all errors. */
-function aboutSqlstates({ summary }: Mismatch): DifferencePattern | undefined {
+/** A SQLSTATE that is sent where another is due is one fault, for any error and whichever oracle notices it. */
+function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  const { summary } = mismatch
   const how = Object.values(ABOUT_SQLSTATES).find((one) => summary.startsWith(one))
-  return how === undefined ? undefined : { how, inside: [] }
+  const pattern = how === undefined ? plain(answers(evidence, mismatch)) : { how, inside: [] }
+  const said = answersAt(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
+  const isOfSqlstate = said?.kind === 'error' && summary.includes('SQLSTATE ')
+  return isOfSqlstate ? { ...pattern, fault: `SQLSTATE ${said.sqlstate}` } : pattern
 }
 
 /** The pattern as text: `DOUBLE in LIST: rounded`. */

@@ -202,7 +202,7 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
 }
 
 function counts(reference: number, subject: number): string {
-  return `the reference has ${reference} rows, the subject ${subject}`
+  return `the reference has ${reference} row${reference === 1 ? '' : 's'}, the subject ${subject}`
 }
 
 function columns(list: readonly Column[]): string {

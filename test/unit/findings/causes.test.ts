@@ -140,6 +140,16 @@ test('a case that was not reduced is not explained by a type that it has by chan
   expect(causesOf(['SELECT 0 UNION SELECT 0;', {}], lost)).toEqual([0, 0])
 })
 
+test('a case that was not reduced goes with the last finding that looked alike, and proves nothing of others', () => {
+  const error = { kind: 'outcome', shows: 'error internal where rows was right' } as const
+  const large = (call: string) => [`SELECT ${call}(0), 1 + 1;`, error, false] as const
+  const small = (call: string) => [`SELECT ${call}(0);`, error] as const
+  const all = [small('max'), large('abs'), large('sign'), large('avg'), small('min')]
+  expect(causesOf(...all)).toEqual([0, 0, 0, 0, 4])
+  const other = ['SELECT abs(0), 1 + 1;', { kind: 'outcome' }, false] as const
+  expect(causesOf(small('max'), other)).toEqual([0, 1])
+})
+
 test('a fault of COPY does not explain another statement on the same table', () => {
   const error = { kind: 'outcome' } as const
   const texts = [`${TABLE} COPY t TO STDOUT;`, `${TABLE} BEGIN; COMMIT;`]
@@ -246,6 +256,11 @@ test('a wrong spelling of a type explains neither its binary form, nor another c
   ).toEqual([0, 0, 2, 3, 4])
 })
 
+test('an unsigned number with a sign has wrapped, and a signed one has not', () => {
+  const all = [wrong('UHUGEINT', 'wrapped'), wrong('UBIGINT', 'sign'), wrong('BIGINT', 'sign')]
+  expect(causesOf(...all)).toEqual([0, 0, 2])
+})
+
 test('a number that is only wrong in COPY does not explain the wrong numbers of other queries', () => {
   const copied = wrong('INTEGER', 'another number', 'copy')
   const shows = { shows: 'INTEGER: another number' }
@@ -322,7 +337,7 @@ test('an error that aborts its transaction is one cause in the words of any orac
 
 test('a wrong SQLSTATE is one cause, whatever else differs in its text', () => {
   const wrongCode = (text: string) =>
-    [text, { kind: 'error-class', fault: 'a wrong SQLSTATE' }] as const
+    [text, { kind: 'error-class', fault: 'SQLSTATE XX000' }] as const
   expect(causesOf(wrongCode('SELECT 0 FROM none;'), wrongCode('BEGIN; COMMIT;'))).toEqual([0, 0])
 })
 

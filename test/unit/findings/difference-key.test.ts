@@ -60,3 +60,21 @@ test('a difference stays accepted whose case had DECIMAL(18) in place of DECIMAL
   expect(covers(known.match, seen('SELECT NULL::DECIMAL'))).toBe(true)
   expect(covers(known.match, seen('SELECT NULL::DOUBLE'))).toBe(false)
 })
+
+test('what several oracles say of one SQLSTATE is one fault, and another class by its text is none', () => {
+  const faultOf = (summary: string, sqlstate: string) => {
+    const error: Outcome = { kind: 'error', errorClass: 'catalog', message: COVERED }
+    const plan = { sessions: [], steps: [], features: [] }
+    const subject = historyOf('subject', { ...error, sqlstate })
+    const evidence = { plan, reference: historyOf('reference', error), subject }
+    const texts = { summary, reference: '', subject: '', ignored: [] }
+    const mismatch = { kind: 'mismatch', mismatch: 'error-class', stepIndex: 0, ...texts } as const
+    return differenceKeyOf('differential', mismatch, { evidence, types: new Map() }).fault
+  }
+  expect([
+    faultOf('one SQLSTATE stands for errors of different classes: 0 for catalog and parser', '0'),
+    faultOf('the lost race for snapshot 7 has SQLSTATE 0: drivers give up', '0'),
+    faultOf('the lost race for snapshot 7 has SQLSTATE XX000: drivers give up', 'XX000'),
+    faultOf('catalog became parser', '0'),
+  ]).toEqual(['SQLSTATE 0', 'SQLSTATE 0', 'SQLSTATE XX000', undefined])
+})
