@@ -4,6 +4,7 @@ import type { History } from '../../model/history.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import type { CandidateResult, StillFails } from '../../reduce/search.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import {
@@ -92,6 +93,12 @@ function listsWholeServer(plan: Plan): boolean {
   return statementsOf(plan).some(({ sql }) => lists.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql))
 }
 
+/** DuckDB lets that pass and PostgreSQL does not, so a server may refuse it without the fault that is sought. */
+function deallocatesNothing(plan: Plan): boolean {
+  const kinds = statementsOf(plan).map(({ sql }) => statementKind(sql))
+  return kinds.includes('DEALLOCATE') && !kinds.includes('PREPARE')
+}
+
 function refusal(
   plan: Plan,
   reference: History,
@@ -101,6 +108,7 @@ function refusal(
   const isOfRows = gravityOf(signature.mismatch) === gravityOf('value')
   if (isOfRows && listsWholeServer(plan) && !listsWholeServer(original.plan))
     return 'it lists what else the server has'
+  if (deallocatesNothing(plan) && !deallocatesNothing(original.plan)) return 'nothing is prepared'
   if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
   const anew = failsAnew(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)

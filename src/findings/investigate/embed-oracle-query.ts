@@ -1,9 +1,9 @@
 import { questionIn } from '../../judge/oracle-query-header.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
-import { differencePattern } from '../identity/difference-pattern.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from './investigate.js'
+import { wayOf } from './repro-templates.js'
 
 /** How often each plan with such a query is tried before the original finding is used. */
 const TRIES_MAX = 3
@@ -26,14 +26,10 @@ export async function embedOracleQuery(
     const trial = await tryPlan(plan, sides, judges, settings)
     const shown = mismatchOf(trial)
     const again = shown && { trial, ...shown }
-    if (again && wayOf(again) === wayOf(found)) return again
+    const isSame = again?.oracle.name === found.oracle.name
+    if (isSame && wayOf(again, sides.profile) === wayOf(found, sides.profile)) return again
   }
   return found
-}
-
-function wayOf({ oracle, mismatch, trial }: FoundMismatch): string {
-  const { how } = differencePattern(trial.evidence, mismatch)
-  return JSON.stringify([oracle.name, mismatch.mismatch, how])
 }
 
 /**

@@ -63,7 +63,11 @@ export async function tryTemplates(
   return { shown: undefined, executions }
 }
 
-function wayOf({ trial: { evidence }, mismatch }: FoundMismatch, { types }: Profile): string {
+/** What must be equal for two different statements to show the same mismatch. */
+export function wayOf(
+  { trial: { evidence }, mismatch }: FoundMismatch,
+  { types }: Profile,
+): string {
   const { how } = differencePattern(evidence, mismatch, types)
   // A nested value is lost or unreadable where one of its parts is, whichever that is.
   const lost = isUnreadable(how) ? 'unreadable' : how.replace(/^.* became NULL$/, 'NULL')

@@ -53,6 +53,7 @@ async function lookedInto(
     cases: cases.map((texts) => texts.join('; ')),
     causes: new Set(record.causes).size,
     diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
+    seen: record.unfollowed,
     writes: record.findings.map(({ write }) => write && `${write.table}: ${write.summary}`),
     accepted: [...new Set(record.known.map(({ known }) => known.name))],
   }
@@ -134,6 +135,15 @@ SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema
 })
 
 const NO_LIE: Lie = () => undefined
+
+test('a smallest case does not deallocate what it has not prepared', async () => {
+  const refuses: Lie = (sql) =>
+    sql.startsWith('DEALLOCATE')
+      ? { kind: 'error', errorClass: 'catalog', message: 'there is no such statement' }
+      : undefined
+  const { cases } = await lookedInto('SELECT 1; PREPARE p AS SELECT 1; DEALLOCATE p;', refuses)
+  expect(cases).toEqual([expect.stringMatching(/^PREPARE .*; DEALLOCATE/)])
+})
 
 test('settings that have no effect are one cause, which says so', async () => {
   const text = `
@@ -305,11 +315,13 @@ test('a fault of a query is still found behind the data that a known write has l
 UPDATE t SET c = c + 1; SELECT c FROM t;
 UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('max(', 'min('))
-  const { cases, causes } = await lookedInto(text, NO_LIE, subject, BOTH)
+  const { cases, causes, seen } = await lookedInto(text, NO_LIE, subject, BOTH)
   expect([cases, causes]).toEqual([
     [expect.stringContaining('UPDATE'), expect.stringMatching(/^(?!.*UPDATE).*max\(/s)],
     2,
   ])
+  // Written down once more from the further run, it would stay open in the log.
+  expect(seen.filter((text) => text.includes('max('))).toHaveLength(1)
 })
 
 test('wrong data from another write are a cause of their own', async () => {
