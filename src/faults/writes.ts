@@ -148,7 +148,7 @@ export const WRITES = {
   ),
   'check-not-held': ofStatements(
     'CHECK constraints are accepted and not held',
-    replacing(`CHECK\\s*${BRACKETS}`, ''),
+    replacing(`(?:CONSTRAINT \\w+ )?CHECK\\s*${BRACKETS}`, ''),
   ),
   'unique-not-held': ofStatements(
     'UNIQUE constraints are accepted and not held',
