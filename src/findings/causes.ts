@@ -74,9 +74,9 @@ export class Causes {
     return id
   }
 
-  /** Whether a cause is known that comes and goes, and that any such difference of this family will be counted under. */
-  hasFleeting(key: DifferenceKey): boolean {
-    return this.find([familyOf(key)], () => FLEETING) !== undefined
+  /** A cause that comes and goes, and that any such difference of this family will be counted under. */
+  fleeting(key: DifferenceKey): string | undefined {
+    return this.find([familyOf(key)], () => FLEETING)
   }
 
   /**
@@ -108,12 +108,14 @@ export class Causes {
 
   /**
    * A cause from which the finding may follow, without proof. A case that did not become small in time cannot show that it is
-   * anything new, so it goes with the last finding that looked alike.
+   * anything new, so it goes with the last finding that looked alike, or with a fault that comes and goes, which a large case meets
+   * every time.
    */
   private behind({ finding, key, features }: Traits, first: DifferenceKey): string | undefined {
     if (!finding.reduction) return undefined
     const upstream = this.find(upstreamOf(finding.case.plan, key), () => NOTHING)
-    return upstream ?? (features.has(UNREDUCED) ? this.lastLike(first) : undefined)
+    if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
+    return this.lastLike(first) ?? this.fleeting(key)
   }
 
   /** The cause of the last finding that looked like this difference. */

@@ -66,7 +66,7 @@ export class Investigator {
     private readonly place: InvestigatorPlace,
     investigation: Investigation,
   ) {
-    const isBriefIfFlaky = place.causes.hasFleeting(waiting.difference.key)
+    const isBriefIfFlaky = place.causes.fleeting(waiting.difference.key) !== undefined
     const all = repeating({ ...investigation, isBriefIfFlaky }, waiting.trial)
     this.investigation = withShortTimeout(this.found, all)
   }

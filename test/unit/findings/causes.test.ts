@@ -299,10 +299,14 @@ test('wrong rows that come and go are one cause, whatever is left of their cases
   })
   expect(ids).toEqual(['0', '0'])
   const { key } = hang('SELECT 1', 'INTEGER')
-  expect([{ ...key, kind: 'order' } as const, key].map((one) => causes.hasFleeting(one))).toEqual([
-    true,
-    false,
-  ])
+  const order = { ...key, kind: 'order' } as const
+  expect([causes.fleeting(order), causes.fleeting(key)]).toEqual(['0', undefined])
+  const always = (id: string, minimal: boolean) => {
+    const small = parseCase(`SELECT ${id}(1);`, 'a.sql')
+    const how = { ...order, skeleton: id, shows: id }
+    return causes.add({ id, status: 'confirmed', case: small, reduction: { minimal } }, how, how)
+  }
+  expect([always('abs', false), always('sign', true)]).toEqual(['0', 'sign'])
 })
 
 test('an unexpected NoData and an unexpected RowDescription are one cause', () => {
