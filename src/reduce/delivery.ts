@@ -31,9 +31,10 @@ export function* plainerPlans(plan: Plan) {
   }
 }
 
-type Change = (statement: Statement) => Statement
+type Change = (statement: Statement, session?: SessionSpec) => Statement
 
 const PLAINER: readonly { readonly what: string; readonly change: Change }[] = [
+  { what: "without PostgreSQL's words", change: inOneDialect },
   { what: 'in its turn', change: inTurn },
   { what: 'as a simple query with literals', change: inlined },
   { what: 'without parameters', change: inWords },
@@ -69,11 +70,12 @@ function anywhere(plan: Plan, ...names: readonly string[]): Plan {
   return { ...plan, sessions }
 }
 
-function changedBy({ steps }: Plan, change: Change): readonly number[] {
+function changedBy({ sessions, steps }: Plan, change: Change): readonly number[] {
   return [...steps.entries()].flatMap(([index, step]) => {
     if (step.kind !== 'statement') return []
     const { statement } = step
-    const plainer = change(statement)
+    const session = sessions.find(({ name }) => name === step.session)
+    const plainer = change(statement, session)
     // The change alters the SQL, but not the statement's separate PostgreSQL text, so the two would no longer match.
     if (statement.postgres !== undefined && plainer.sql !== statement.sql) return []
     return JSON.stringify(plainer) === JSON.stringify(statement) ? [] : [index]
@@ -115,6 +117,12 @@ function delivered(statement: Statement, delivery: Delivery): Statement {
       ...(isExtended ? extended : {}),
     },
   )
+}
+
+/** Only a statement with one text can become shorter. What a driver sends is the point of its finding, and stays. */
+function inOneDialect(statement: Statement, session?: SessionSpec): Statement {
+  const { postgres: _, ...one } = statement
+  return session?.driver ? statement : one
 }
 
 function inTurn({ waits, ...statement }: Statement): Statement {

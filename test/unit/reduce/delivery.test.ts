@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { type Driver, statementsOf } from '../../../src/model/plan.js'
+import { type Statement, statement } from '../../../src/model/statement.js'
+import { reduceWhile } from './reduce-while.js'
+
+const UNLIMITED = { maxExecutions: 100_000, shouldStop: () => false }
+const BOTH = statement('BEGIN; CHECKPOINT; COMMIT', { postgres: 'BEGIN; VACUUM; COMMIT' })
+
+async function smallest(fails: (one: Statement) => boolean, driver?: Driver) {
+  const plan = {
+    sessions: [{ name: 'a', node: 'any', driver }],
+    steps: [{ kind: 'statement', session: 'a', statement: BOTH }],
+    features: [],
+  } as const
+  const { case: reduced } = await reduceWhile(
+    { header: {}, plan },
+    async (candidate) => statementsOf(candidate.plan).some(fails),
+    UNLIMITED,
+  )
+  return statementsOf(reduced.plan).map(({ sql, postgres }) => [sql, postgres])
+}
+
+const checkpoints = ({ sql }: Statement) => sql.includes('CHECKPOINT')
+
+test("a statement loses PostgreSQL's words where they do not matter, and then becomes shorter", async () => {
+  expect(await smallest(checkpoints)).toEqual([['CHECKPOINT', undefined]])
+})
+
+test("PostgreSQL's words stay where they fail, and where a driver sends them", async () => {
+  const whole = [[BOTH.sql, BOTH.postgres]]
+  expect(await smallest(({ postgres }) => postgres !== undefined)).toEqual(whole)
+  expect(await smallest(checkpoints, { name: 'pgx 5', startup: {} })).toEqual(whole)
+})
