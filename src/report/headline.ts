@@ -114,7 +114,11 @@ const WORDS: Readonly<Record<string, Words>> = {
   'affected-rows': (finding) =>
     `the number of changed rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
   order: (finding) => `the rows come in the wrong order${during(finding)}`,
-  'column-names': ({ mismatch: { summary } }) => `a column has the wrong name: ${summary}`,
+  'column-names': (finding) => {
+    const { summary, reference, subject } = finding.mismatch
+    const how = summary.startsWith('column ') ? `${reference} became ${subject}` : summary
+    return `a column has the wrong name${atStatement(finding)}: ${how}`
+  },
   crash: (finding) => {
     const { summary, subject } = finding.mismatch
     // The connection may be there still, and the database behind it not.

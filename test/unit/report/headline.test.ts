@@ -169,3 +169,10 @@ test.each([
     )
   },
 )
+
+test('a wrong name of a column is told with both names and its statement', () => {
+  const names = { summary: 'column 2 has another name', reference: 'a', subject: 'a_1' }
+  expect(headline({ mismatch: 'column-names', ...names }, { text: 'SELECT 0 a, 1 a' })).toBe(
+    'a column has the wrong name at SELECT 0 a, 1 a: a became a_1',
+  )
+})
