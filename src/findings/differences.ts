@@ -111,7 +111,7 @@ class Search {
     const { oracle, kind, skeleton, shows } = key
     const found = { oracle: this.oracle, mismatch, evidence, key }
     const what = kind === 'type' ? mismatch.summary : ''
-    const known = accepted.find(key, { plan: evidence.plan, stepIndex: mismatch.stepIndex })
+    const known = accepted.find(key)
     const once = JSON.stringify([known?.name, mismatch.stepIndex, kind, what])
     if (known && !this.used.has(once)) {
       this.used.add(once)

@@ -19,7 +19,7 @@ import {
 } from './investigate/investigate.js'
 import { oneAfterAnother } from './investigate/one-after-another.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
-import { hasWrongRows, withWrite } from './investigate/wrong-write.js'
+import { isStillWrong, isWrongAt, withWrite } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
 import { familyOf, OF_CONTENTS } from './looks.js'
 import type { WaitingDifference } from './queue.js'
@@ -110,7 +110,7 @@ export class Investigator {
   }
 
   /**
-   * Counts the difference with a known cause that leaves wrong rows, if its case has such writes and such rows. The case then runs
+   * Counts the difference with a known cause that leaves wrong rows, if such a write of its case does so. The case then runs
    * without those writes, so that another fault in it still shows.
    */
   private async followsFrom(
@@ -120,12 +120,9 @@ export class Investigator {
     const { place, waiting, investigation } = this
     const { sides } = place
     const { plan, concurrent } = inTurn.trial.evidence
-    const readsRows = familyOf(waiting.difference.key) === OF_CONTENTS && !concurrent
-    const isBefore = ({ kind }: WrongWrite) =>
-      kind.firstIn(plan, inTurn.mismatch.stepIndex) !== undefined
-    const write = readsRows && writes.find(isBefore)
-    if (!write || !(await this.reached(() => hasWrongRows(inTurn, { sides, investigation }))))
-      return false
+    if (familyOf(waiting.difference.key) !== OF_CONTENTS || concurrent) return false
+    const write = await this.reached(() => this.wrongOf(writes, inTurn))
+    if (!write) return false
     const { cause, kind } = write
     const { evidence } = waiting.trial
     // A lost or doubled commit of concurrent clients is still reported, under this cause and without another run.
@@ -135,9 +132,19 @@ export class Investigator {
       const told = await investigate(this.found, place.origin, sides, brief)
       if (told.kind === 'finding') place.tell(cause, told)
     }
-    place.follows(cause, waiting.trial, kind.firstIn(evidence.plan) ?? 0)
+    place.follows(cause, waiting.trial, kind.allIn(evidence.plan)[0] ?? 0)
     await place.consider(await this.tried(kind.leftOutOf(plan)))
     return true
+  }
+
+  private async wrongOf(writes: readonly WrongWrite[], inTurn: MismatchTrial) {
+    const search = { sides: this.place.sides, investigation: this.investigation }
+    for (const write of writes) {
+      if (!(await isWrongAt(write.kind, inTurn, search))) continue
+      // Once an accepted fault is mended, it must not stand for a new one of such writes.
+      if (typeof write.cause === 'string' || (await isStillWrong(write.kind, search))) return write
+    }
+    return undefined
   }
 
   /** Every query that reads what a wrong write has left differs. So the write is remembered, and the case runs without it. */

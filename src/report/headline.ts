@@ -46,7 +46,10 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   if (!write || write.stepIndex === mismatch.stepIndex) return undefined
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
   const after = afterStep(steps[write.stepIndex])
-  return `wrong rows are left in ${shortName(write.table)}${where}${after}: ${write.summary}`
+  const table = shortName(write.table)
+  if (write.summary.startsWith('the table '))
+    return `${write.summary.replace('table', () => `table ${table}`)}${where}${after}`
+  return `wrong rows are left in ${table}${where}${after}: ${write.summary}`
 }
 
 /** `rows:${schema}.t differs between reference and 127.0.0.1:5432` */
@@ -76,9 +79,9 @@ function afterStep(step: EventStep | undefined): string {
   return text ? ` after ${clip(text, STATEMENT_LENGTH_MAX)}` : ''
 }
 
-/** Nearly every object of a case is in its own schema. */
+/** Nearly every object of a case is in its own schema. Other schemas and databases have the name that their case gave them. */
 function shortName(name: string): string {
-  return name.replace('${schema}.', '')
+  return name.replace('${schema}.', '').replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1')
 }
 
 type Words = (finding: Headlined) => string | undefined

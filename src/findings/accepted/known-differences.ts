@@ -58,7 +58,7 @@ export class KnownDifferences {
     return this.all.length === 0
   }
 
-  /** Without a place, `after` is not checked. */
+  /** `place` is that of a smallest case. Without one, what has `after` covers nothing, because only a run shows that its write is wrong. */
   find(key: DifferenceKey, place?: MismatchPlace): KnownCase | undefined {
     const covering = this.all.filter(({ known }) => covers(known.match, key))
     return [...covering, this.learnt.get(nameOf(key))].find((one) => this.isAfter(one, place))
@@ -66,7 +66,7 @@ export class KnownDifferences {
 
   private isAfter(known: KnownCase | undefined, place: MismatchPlace | undefined): boolean {
     const write = known && this.writes.get(known)
-    return !write || !place || write.firstIn(place.plan, place.stepIndex) !== undefined
+    return !write || (place !== undefined && write.allIn(place.plan, place.stepIndex).length > 0)
   }
 
   /**

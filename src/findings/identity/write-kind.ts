@@ -5,6 +5,8 @@ import { featuresOfCase, tellingIn, withoutTypes } from './case-features.js'
 
 /** The writes that are like one of a smallest case: of its kind, with its features, in a case with its types. */
 export class WriteKind {
+  /** The smallest case up to its write. */
+  readonly plan: Plan
   private readonly kind: string | undefined
   private readonly features: readonly string[]
   /** These are often those of a table, and not in the write itself. */
@@ -13,7 +15,8 @@ export class WriteKind {
   /** Without `needsTypes` the case has its types by chance. */
   constructor(plan: Plan, stepIndex: number, needsTypes: boolean) {
     const steps = plan.steps.slice(0, stepIndex + 1)
-    const all = needsTypes ? tellingIn(featuresOfCase({ ...plan, steps })) : []
+    this.plan = { ...plan, steps }
+    const all = needsTypes ? tellingIn(featuresOfCase(this.plan)) : []
     this.kind = kindsOf(steps.at(-1)).at(-1)
     this.features = withoutTypes(featuresOfCase({ ...plan, steps: steps.slice(-1) }))
     this.types = all.filter((one) => one.startsWith('type:'))
@@ -24,13 +27,17 @@ export class WriteKind {
     return this.features.length + this.types.length > 0
   }
 
-  /** The index of the first such write among the steps up to this one; undefined where there is none. */
-  firstIn(plan: Plan, stepIndex = Number.POSITIVE_INFINITY): number | undefined {
+  get isCommit(): boolean {
+    return this.kind === 'COMMIT'
+  }
+
+  /** The indices of such writes among the steps up to this one. */
+  allIn(plan: Plan, stepIndex = Number.POSITIVE_INFINITY): readonly number[] {
     const steps = plan.steps.slice(0, stepIndex + 1)
-    const first = steps.findIndex((step) => this.isLike(step, plan))
-    if (first < 0) return undefined
+    const all = steps.flatMap((step, at) => (this.isLike(step, plan) ? at : []))
+    if (all.length === 0) return all
     const features = featuresOfCase({ ...plan, steps })
-    return this.types.every((one) => features.has(one)) ? first : undefined
+    return this.types.every((one) => features.has(one)) ? all : []
   }
 
   leftOutOf(plan: Plan): Plan {

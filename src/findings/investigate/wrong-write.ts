@@ -1,12 +1,13 @@
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
 import { isOfRows } from '../../model/gravity.js'
-import type { History } from '../../model/history.js'
+import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import type { WriteKind } from '../identity/write-kind.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
 import type { Investigation } from './investigate.js'
@@ -16,9 +17,26 @@ interface Search {
   readonly investigation: Investigation
 }
 
-/** Whether a table of the subject has other rows than that of the reference where a mismatch shows. */
-export async function hasWrongRows(found: MismatchTrial, search: Search): Promise<boolean> {
-  return (await wrongTable(upTo(found.trial.evidence.plan, countOf(found)), search)) !== undefined
+/**
+ * Whether one of these writes, before a mismatch, is the step at which the rows of the subject become wrong. It is not enough that
+ * they are wrong later: a right write may only have prepared the fault of another statement.
+ */
+export async function isWrongAt(
+  kind: WriteKind,
+  found: MismatchTrial,
+  search: Search,
+): Promise<boolean> {
+  const { evidence } = found.trial
+  const writes = kind.allIn(evidence.plan, countOf(found) - 1)
+  const after = (count: number) =>
+    wrongTable(kind.isCommit ? upTo(evidence.plan, count) : committed(evidence, count), search)
+  const first = await firstWrong(writes, (at) => after(at + 1), search)
+  return first !== undefined && (await after(first.stepIndex)) === undefined
+}
+
+/** Whether the steps of a case up to its write leave wrong rows. */
+export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {
+  return (await wrongTable(plan, search)) !== undefined
 }
 
 /**
@@ -40,21 +58,45 @@ function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): n
   return isOfRows(mismatch) ? stepIndex + 1 : stepIndex
 }
 
-/** Undefined also where the search takes longer than a reduction may. */
 async function firstWrongWrite(finding: Finding, search: Search): Promise<WrongRows | undefined> {
   const { plan } = finding.case
-  const { nowMs, reduceBudgetMs } = search.investigation
+  const steps = Array.from({ length: countOf(finding) }, (_, at) => at)
+  const after = (at: number) => wrongTable(upTo(plan, at + 1), search)
+  if ((await after(steps.length - 1)) === undefined) return undefined
+  const first = await firstWrong(steps, after, search)
+  return first && rowsOf(first.table, upTo(plan, first.stepIndex + 1), search)
+}
+
+/**
+ * The first of these steps after which a table is wrong. Short beginnings are tried first, because they are quick. Undefined also
+ * where the search takes longer than a reduction may.
+ */
+async function firstWrong(
+  steps: readonly number[],
+  wrongAfter: (stepIndex: number) => Promise<string | undefined>,
+  { investigation: { nowMs, reduceBudgetMs } }: Search,
+) {
   const deadlineMs = nowMs() + reduceBudgetMs
-  let [equal, different] = [0, countOf(finding)]
-  let table = await wrongTable(upTo(plan, different), search)
-  while (table !== undefined && different - equal > 1) {
+  let right = -1
+  let wrong: { at: number; stepIndex: number; table: string } | undefined
+  while ((wrong?.at ?? steps.length) - right > 1) {
     if (nowMs() > deadlineMs) return undefined
-    const middle = Math.floor((equal + different) / 2)
-    const earlier = await wrongTable(upTo(plan, middle), search)
-    if (earlier === undefined) equal = middle
-    else [different, table] = [middle, earlier]
+    const at = wrong ? (right + wrong.at) >> 1 : Math.min(2 * right + 2, steps.length - 1)
+    const stepIndex = steps[at] as number
+    const table = await wrongAfter(stepIndex)
+    if (table === undefined) right = at
+    else wrong = { at, stepIndex, table }
   }
-  return table === undefined ? undefined : rowsOf(table, upTo(plan, different), search)
+  return wrong
+}
+
+/** The first steps, and a COMMIT for each transaction that they leave open: only committed rows are in an end state. */
+function committed({ plan, reference }: Evidence, count: number): Plan {
+  const last = new Map(reference.records.slice(0, count).map((one) => [one.session, one.status]))
+  const commits = [...last].flatMap(([session, status]): readonly Step[] =>
+    status === 'T' ? [{ kind: 'statement', session, statement: statement('COMMIT') }] : [],
+  )
+  return { ...plan, steps: [...plan.steps.slice(0, count), ...commits], features: [] }
 }
 
 function upTo(plan: Plan, count: number): Plan {
@@ -98,16 +140,24 @@ async function rowsOf(table: string, plan: Plan, search: Search): Promise<WrongR
   )
   const sessions = [...plan.sessions, ...readers]
   const read = { ...plan, sessions, steps: [...plan.steps, ...reads] }
-  const { reference, subject } = (await tryPlan(read, sides, [], investigation.settings)).evidence
+  const { evidence } = await tryPlan(read, sides, [], investigation.settings)
+  const both = [evidence.reference, evidence.subject]
   for (let at = plan.steps.length; at < read.steps.length; at += 1) {
-    const [right, said] = [reference, subject].map(({ records }) => records[at]?.outcomes[0])
+    const [right, said] = both.map(({ records }) => records[at]?.outcomes[0])
     const compared = compareOutcomes(right, said, { comparison: AS_BAG, profile: sides.profile })
     if (compared.kind !== 'different') continue
     const { difference } = compared
     const summary = isOfRows(difference.mismatch) ? difference.summary : absence(right, said)
-    if (summary) return { ...difference, summary, table, stepIndex: plan.steps.length - 1 }
+    if (!summary) continue
+    const [reference, subject] = [asStored(difference.reference), asStored(difference.subject)]
+    return { summary, reference, subject, table, stepIndex: plan.steps.length - 1 }
   }
   return undefined
+}
+
+/** The first line names the columns, which are VARCHAR only in this query. */
+function asStored(rows: string): string {
+  return rows.replace(/^.*/, (names) => names.replaceAll(/ (?:VARCHAR|oid \d+)(?= \||$)/g, ''))
 }
 
 function absence(right: Outcome | undefined, said: Outcome | undefined): string | undefined {

@@ -7,7 +7,8 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { statementWithoutEffect } from '../../../src/findings/attribution/without-effect.js'
-import { hasWrongRows } from '../../../src/findings/investigate/wrong-write.js'
+import { WriteKind } from '../../../src/findings/identity/write-kind.js'
+import { isWrongAt } from '../../../src/findings/investigate/wrong-write.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import type { StepRecord } from '../../../src/model/history.js'
 import { statementsOf } from '../../../src/model/plan.js'
@@ -400,6 +401,28 @@ SELECT max(c) FROM t;`
   expect(second.cases).toEqual([expect.stringMatching(/^(?!.*UPDATE).*sum\(/s)])
 })
 
+test('an accepted write is accepted inside of a transaction', async () => {
+  const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 3; SELECT sum(c) FROM t; COMMIT;`
+  const found = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH, acceptedIncrement())
+  expect([found.cases, found.accepted]).toEqual([[], ['increments']])
+})
+
+test('a write of the accepted kind that is right does not hide the statement that needs it', async () => {
+  // Only numbers are added twice, so this UPDATE is right.
+  const text = `${COUNTER} UPDATE t SET c = c + abs(9); DELETE FROM t WHERE c = 9;`
+  const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('c = 9', 'c = 99'))
+  const found = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  expect([found.cases, found.accepted]).toEqual([[expect.stringContaining('DELETE')], []])
+})
+
+test('an accepted write that is mended does not stand for a new fault of such writes', async () => {
+  const text = `CREATE TABLE t (c INTEGER, d INTEGER); INSERT INTO t VALUES (0, 0);
+UPDATE t SET c = c + 1, d = 5; SELECT d FROM t;`
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace(/(SET [^,]*), \w+ = \d+/, '$1'))
+  const found = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  expect([found.cases, found.accepted]).toEqual([[expect.stringContaining('UPDATE')], []])
+})
+
 test('the query of an accepted write is not accepted behind another write', async () => {
   const text = `${COUNTER} UPDATE t SET c = c - 1; SELECT c FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('c - ', 'c - 1 - '))
@@ -429,7 +452,8 @@ test('the search for a wrong write does not send again what was never answered',
   }
   expect(found?.mismatch.mismatch).toBe('hang')
   const search = { sides, investigation: how }
-  expect(found && (await hasWrongRows({ trial, ...found }, search))).toBe(false)
+  const deletes = new WriteKind(plan, plan.steps.length - 1, true)
+  expect(found && (await isWrongAt(deletes, { trial, ...found }, search))).toBe(false)
   expect(sent).toBe(1)
 })
 

@@ -142,6 +142,10 @@ test('a query that only reads wrong rows is not blamed for them', () => {
   expect(headline({ mismatch: 'value', stepIndex: 1 }, {}, { steps, write })).toBe(
     'wrong rows are left in t after UPDATE t SET c = c + 1: (1) became (2)',
   )
+  const left = { stepIndex: 0, table: '${db:m2}.main.t', summary: 'the table is missing' }
+  expect(headline({ mismatch: 'state', stepIndex: undefined }, UPDATE, { write: left })).toBe(
+    'the table m2.main.t is missing after UPDATE t SET c = c + 1',
+  )
 })
 
 test.each([

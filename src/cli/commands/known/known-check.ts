@@ -203,7 +203,7 @@ async function lookOnce(
   const trial = await tryCase(whole)
   const on = `on ${sides.subject.facts.name} ${sides.subject.facts.version}`.trim()
   const { all } = differencesIn(trial, sides.profile, differences)
-  if (all.some((one) => one.known && covers(known.match, one.key)))
+  if (all.some(({ key }) => covers(known.match, key)))
     return { shows: 'differs', detail: `still differs ${on}` }
   const other = all.find((one) => !one.known)?.mismatch ?? mismatchOf(trial)?.mismatch
   if (other) {
