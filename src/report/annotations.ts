@@ -1,4 +1,5 @@
 import { isCounted } from './findings.js'
+import { headlineOf } from './headline.js'
 import type { RunSummary } from './summary.js'
 import { kindText, placeOf } from './words.js'
 import { answerLines, statementsOf } from './writers/finding-text.js'
@@ -19,11 +20,9 @@ export function problemsOf(summary: RunSummary, folder: string): readonly Annota
     ...summary.findings.filter(isCounted).map((finding) => ({
       ...{ level: 'error' as const, ...placeOf(finding, summary, folder) },
       title: `${finding.id} ${kindText(finding.mismatch)}`,
-      text: [
-        finding.mismatch.summary,
-        ...statementsOf(finding),
-        ...answerLines(finding, summary),
-      ].join('\n'),
+      text: [headlineOf(finding), ...statementsOf(finding), ...answerLines(finding, summary)].join(
+        '\n',
+      ),
     })),
     ...summary.notRun
       .filter(({ isLeftOut }) => !isLeftOut)

@@ -1,6 +1,7 @@
 import { clip } from '../../model/clip.js'
 import type { EventStep } from '../events.js'
 import { type FindingSummary, isCounted } from '../findings.js'
+import { headlineOf } from '../headline.js'
 import { plural } from '../numbers.js'
 import { hasNoReference } from '../on-both.js'
 import { findingRemarks } from '../remarks.js'
@@ -26,13 +27,15 @@ export function findingArticle(finding: FindingSummary, summary: RunSummary, fol
   const smallest = caseBlock(finding.case, `findings/${id}/case.sql`)
   const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
   const votes = voteTable(finding)
+  const headline = headlineOf(finding)
   return html`<article class="finding ${tone}" id="${id}">
 <p class="chips"><span class="chip tone">${glyph} ${kindText(mismatch)}</span>
 <span class="chip tone">${statusText(finding)}</span>
 ${blame !== undefined && html`<span class="chip tone">${seen(blame)}</span>`}
 <span class="chip">${id}</span> <span class="chip">oracle ${seen(finding.oracle)}</span>
 <span class="chip">${seen(whereText(finding))}</span></p>
-<h3>${seen(mismatch.summary)}</h3>
+<h3>${headline}</h3>
+${headline.endsWith('…') && html`<p class="small">${seen(mismatch.summary)}</p>`}
 ${bothAnswers(mismatch.reference, mismatch.subject, [right, tested])}
 <h4>Smallest case; it shows at ${seen(stepText(finding))}</h4>
 ${finding.steps.length > 0 ? steps(finding, summary) : smallest}
