@@ -152,10 +152,13 @@ export class Investigator {
     const { place } = this
     const { write, reduction, attribution } = finding
     if (!write) return
-    const kind = new WriteKind(finding.case.plan, write.stepIndex, reduction?.minimal === true)
+    const isMinimal = reduction?.minimal === true
+    const kind = new WriteKind(finding.case.plan, write.stepIndex, isMinimal)
     // What a baseline shows as well must not explain what a change has broken in other cases.
     if (!elsewhereText({ ...attribution })) place.writes.push({ cause, kind })
-    place.follows(cause, await this.tried(finding.case.plan), write.stepIndex)
+    // Where `known add` cannot name the write, only its answers accept the smallest case. Those of many faults are equal.
+    if (!isMinimal || !kind.isTelling)
+      place.follows(cause, await this.tried(finding.case.plan), write.stepIndex)
     await this.followsFrom([{ cause, kind }], this.found)
   }
 

@@ -48,6 +48,8 @@ test(
     const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
     const headline = 'wrong rows are left in t after UPDATE t SET c = c + 1: (1) became (2)'
     expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
+    const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
+    expect(page).toContain(`<h3>${headline}</h3>`)
     const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
     const added = await goldeneye(place, ['known', 'add', id, ...why])
     expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('every write like')])

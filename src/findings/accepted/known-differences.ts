@@ -19,12 +19,6 @@ export interface PlanWithoutKnown {
   readonly notSent: readonly StatementsNotSent[]
 }
 
-/** Where a mismatch is: behind the whole plan if it has no step. */
-export interface MismatchPlace {
-  readonly plan: Plan
-  readonly stepIndex?: number
-}
-
 /**
  * The known differences that apply to a run. It learns: a mismatch that was recognised only after its reduction is
  * recognised at once the next time.
@@ -35,53 +29,51 @@ export class KnownDifferences {
   private readonly all: readonly KnownCase[]
   private readonly unsent: ReadonlyMap<string, KnownCase>
   private readonly byAnswers: ReadonlyMap<string, KnownCase>
-  /** Those that accept the wrong rows of a write, whichever statement shows them. */
+  /** Those with `after`. They match nothing by its looks, because only a run shows that such a write has left wrong rows. */
   readonly writes: ReadonlyMap<KnownCase, WriteKind>
 
   constructor(all: readonly KnownCase[]) {
-    // The most specific ones come first, so that a mismatch is not attributed to a more general one.
-    this.all = [...all].sort((one, other) => breadth(one) - breadth(other))
-    const covering = this.all.filter(coversAllThatCanBeSeen)
-    this.unsent = new Map(covering.map((known) => [known.known.match.skeleton, known]))
-    this.byAnswers = new Map(
-      this.all.flatMap((known) => (known.known.answers ?? []).map((answers) => [answers, known])),
-    )
     this.writes = new Map(
-      this.all.flatMap((one) => {
+      all.flatMap((one) => {
         const [at, needsTypes] = [stepAfter(one), one.known.match.types !== undefined]
         return at === undefined ? [] : [[one, new WriteKind(one.case.plan, at, needsTypes)]]
       }),
     )
+    const others = all.filter(({ known }) => known.match.after === undefined)
+    // The most specific ones come first, so that a mismatch is not attributed to a more general one.
+    this.all = others.sort((one, other) => breadth(one) - breadth(other))
+    const covering = this.all.filter(coversAllThatCanBeSeen)
+    this.unsent = new Map(covering.map((known) => [known.known.match.skeleton, known]))
+    this.byAnswers = new Map(
+      [...this.writes.keys(), ...this.all].flatMap((known) =>
+        (known.known.answers ?? []).map((answers) => [answers, known]),
+      ),
+    )
   }
 
   get isEmpty(): boolean {
-    return this.all.length === 0
+    return this.all.length + this.writes.size === 0
   }
 
-  /** `place` is that of a smallest case. Without one, what has `after` covers nothing, because only a run shows that its write is wrong. */
-  find(key: DifferenceKey, place?: MismatchPlace): KnownCase | undefined {
-    const covering = this.all.filter(({ known }) => covers(known.match, key))
-    return [...covering, this.learnt.get(nameOf(key))].find((one) => this.isAfter(one, place))
-  }
-
-  private isAfter(known: KnownCase | undefined, place: MismatchPlace | undefined): boolean {
-    const write = known && this.writes.get(known)
-    return !write || (place !== undefined && write.allIn(place.plan, place.stepIndex).length > 0)
+  find(key: DifferenceKey): KnownCase | undefined {
+    const covering = this.all.find(({ known }) => covers(known.match, key))
+    return covering ?? this.learnt.get(nameOf(key))
   }
 
   /**
    * The known difference that covers a finding, or that was written from it. The name of a finding says less of some statements than
    * `match` does: any INSERT that counts wrong rows has the same. All else that `match` says must hold, because a person may have changed it.
    */
-  ofFinding({ id, status, trial, mismatch }: Finding, key: DifferenceKey): KnownCase | undefined {
+  ofFinding(
+    { id, status }: Pick<Finding, 'id' | 'status'>,
+    key: DifferenceKey,
+  ): KnownCase | undefined {
     if (status === 'unconfirmed') return undefined
-    const place = { plan: trial.evidence.plan, stepIndex: mismatch.stepIndex }
     return (
-      this.find(key, place) ??
-      this.all.find((one) => {
-        const inAnyStatement = { ...one.known.match, skeleton: ANY_STATEMENT, types: undefined }
-        const isSame = one.case.header.finding === id && covers(inAnyStatement, key)
-        return isSame && this.isAfter(one, place)
+      this.find(key) ??
+      this.all.find(({ case: { header }, known: { match } }) => {
+        const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
+        return header.finding === id && covers(inAnyStatement, key)
       })
     )
   }
@@ -130,8 +122,8 @@ export class KnownDifferences {
 const STATEMENT_COUNTS = 10
 
 function breadth({ known: { match } }: KnownCase): number {
-  const { oracle, types, shows, limit, missing, change, uses, after } = match
-  const said = [oracle, types, shows, limit, missing, change, uses, after]
+  const { oracle, types, shows, limit, missing, change, uses } = match
+  const said = [oracle, types, shows, limit, missing, change, uses]
   const absent = said.filter((part) => part === undefined)
   const isAny = match.skeleton === ANY_STATEMENT
   return absent.length + (match.kinds === 'any' ? 1 : 0) + (isAny ? STATEMENT_COUNTS : 0)
@@ -139,20 +131,9 @@ function breadth({ known: { match } }: KnownCase): number {
 
 /** Whether it covers every answer to its statement, or the statement ends the endpoint's process. */
 function coversAllThatCanBeSeen({ known: { match } }: KnownCase): boolean {
-  const {
-    oracle,
-    kinds,
-    skeleton: shape,
-    types,
-    shows,
-    limit,
-    missing,
-    change,
-    uses,
-    after,
-  } = match
-  const narrowing = [types, limit, missing, change, uses, after]
-  if (shape === ANY_STATEMENT || narrowing.some((part) => part !== undefined)) return false
+  const { oracle, kinds, skeleton: shape, types, shows, limit, missing, change, uses } = match
+  if (shape === ANY_STATEMENT || change !== undefined || uses !== undefined) return false
+  if ([types, limit, missing].some((part) => part !== undefined)) return false
   const isCrash = kinds !== 'any' && kinds.join() === 'crash'
   return isCrash || (kinds === 'any' && oracle === undefined && shows === undefined)
 }

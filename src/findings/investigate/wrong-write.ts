@@ -30,7 +30,7 @@ export async function isWrongAt(
   const writes = kind.allIn(evidence.plan, countOf(found) - 1)
   const after = (count: number) =>
     wrongTable(kind.isCommit ? upTo(evidence.plan, count) : committed(evidence, count), search)
-  const first = await firstWrong(writes, (at) => after(at + 1), search)
+  const first = await firstWrong(writes, (at) => after(at + 1))
   return first !== undefined && (await after(first.stepIndex)) === undefined
 }
 
@@ -58,29 +58,28 @@ function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): n
   return isOfRows(mismatch) ? stepIndex + 1 : stepIndex
 }
 
+/** Undefined also where the search takes longer than a reduction may. */
 async function firstWrongWrite(finding: Finding, search: Search): Promise<WrongRows | undefined> {
   const { plan } = finding.case
+  const { nowMs, reduceBudgetMs } = search.investigation
+  const deadlineMs = nowMs() + reduceBudgetMs
   const steps = Array.from({ length: countOf(finding) }, (_, at) => at)
   const after = (at: number) => wrongTable(upTo(plan, at + 1), search)
   if ((await after(steps.length - 1)) === undefined) return undefined
-  const first = await firstWrong(steps, after, search)
+  const first = await firstWrong(steps, after, () => nowMs() > deadlineMs)
   return first && rowsOf(first.table, upTo(plan, first.stepIndex + 1), search)
 }
 
-/**
- * The first of these steps after which a table is wrong. Short beginnings are tried first, because they are quick. Undefined also
- * where the search takes longer than a reduction may.
- */
+/** The first of these steps after which a table is wrong. Short beginnings are tried first, because they are quick. */
 async function firstWrong(
   steps: readonly number[],
   wrongAfter: (stepIndex: number) => Promise<string | undefined>,
-  { investigation: { nowMs, reduceBudgetMs } }: Search,
+  isLate = () => false,
 ) {
-  const deadlineMs = nowMs() + reduceBudgetMs
   let right = -1
   let wrong: { at: number; stepIndex: number; table: string } | undefined
   while ((wrong?.at ?? steps.length) - right > 1) {
-    if (nowMs() > deadlineMs) return undefined
+    if (isLate()) return undefined
     const at = wrong ? (right + wrong.at) >> 1 : Math.min(2 * right + 2, steps.length - 1)
     const stepIndex = steps[at] as number
     const table = await wrongAfter(stepIndex)

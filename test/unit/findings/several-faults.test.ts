@@ -415,6 +415,14 @@ test('a write of the accepted kind that is right does not hide the statement tha
   expect([found.cases, found.accepted]).toEqual([[expect.stringContaining('DELETE')], []])
 })
 
+test('an accepted write does not hide a ROLLBACK that keeps it', async () => {
+  const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 1; ROLLBACK; SELECT c FROM t;`
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
+  const found = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  expect(found.cases).toContainEqual(expect.stringMatching(/ROLLBACK; SELECT/))
+  expect(found.accepted).toEqual([])
+})
+
 test('an accepted write that is mended does not stand for a new fault of such writes', async () => {
   const text = `CREATE TABLE t (c INTEGER, d INTEGER); INSERT INTO t VALUES (0, 0);
 UPDATE t SET c = c + 1, d = 5; SELECT d FROM t;`

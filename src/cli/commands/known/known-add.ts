@@ -6,6 +6,7 @@ import { isDay } from '../../../cases/known-header.js'
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
 import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
+import { covers } from '../../../findings/accepted/covers.js'
 import { KnownDifferences } from '../../../findings/accepted/known-differences.js'
 import { isExpired } from '../../../findings/accepted/known-events.js'
 import { type KnownCase, loadKnown } from '../../../findings/accepted/load.js'
@@ -44,8 +45,11 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
     noteLine(`${caseName(word)}: ${found}`)
     return EXIT.inconclusive
   }
-  const place = { plan: found.case.plan, stepIndex: found.stepIndex }
-  const there = new KnownDifferences(accepted).find(found.sighting, place)
+  const known = knownCase(found, said, flags)
+  const { change, skeleton, shows, after } = known.header.known.match
+  const there = accepted.find(
+    ({ known: { match } }) => covers(match, found.sighting) && (match.after ?? after) === after,
+  )
   if (there) {
     printLine(`this is a known difference already: ${there.file}`)
     const { issue, reason } = there.known
@@ -53,8 +57,6 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
       noteLine('its issue and reason stay as they are; to change them, edit that file')
     return EXIT.agree
   }
-  const known = knownCase(found, said, flags)
-  const { change, skeleton, shows, after } = known.header.known.match
   const cause = change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
   const otherwise =
     (cause && slugged(cause)) ||
