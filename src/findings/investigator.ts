@@ -19,7 +19,7 @@ import {
 } from './investigate/investigate.js'
 import { oneAfterAnother } from './investigate/one-after-another.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
-import { isStillWrong, isWrongAt, withWrite } from './investigate/wrong-write.js'
+import { withWrite, wrongTable, wrongWriteOf } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
 import { familyOf, OF_CONTENTS } from './looks.js'
 import type { WaitingDifference } from './queue.js'
@@ -123,7 +123,7 @@ export class Investigator {
     if (familyOf(waiting.difference.key) !== OF_CONTENTS || concurrent) return false
     const write = await this.reached(() => this.wrongOf(writes, inTurn))
     if (!write) return false
-    const { cause, kind } = write
+    const { cause, kind, stepIndex } = write
     const { evidence } = waiting.trial
     // A lost or doubled commit of concurrent clients is still reported, under this cause and without another run.
     const isGrave = evidence.concurrent && gravityOf(waiting.difference.key.kind) === 0
@@ -132,17 +132,18 @@ export class Investigator {
       const told = await investigate(this.found, place.origin, sides, brief)
       if (told.kind === 'finding') place.tell(cause, told)
     }
-    place.follows(cause, waiting.trial, kind.allIn(evidence.plan)[0] ?? 0)
+    place.follows(cause, waiting.trial, evidence.concurrent ? 0 : stepIndex)
     await place.consider(await this.tried(kind.leftOutOf(plan)))
     return true
   }
 
   private async wrongOf(writes: readonly WrongWrite[], inTurn: MismatchTrial) {
     const search = { sides: this.place.sides, investigation: this.investigation }
-    for (const write of writes) {
-      if (!(await isWrongAt(write.kind, inTurn, search))) continue
+    for (const { cause, kind } of writes) {
+      const stepIndex = await wrongWriteOf(kind, inTurn, search)
       // Once an accepted fault is mended, it must not stand for a new one of such writes.
-      if (typeof write.cause === 'string' || (await isStillWrong(write.kind, search))) return write
+      const isThere = () => typeof cause === 'string' || wrongTable(kind.plan, search)
+      if (stepIndex !== undefined && (await isThere())) return { cause, kind, stepIndex }
     }
     return undefined
   }

@@ -28,7 +28,7 @@ export interface Headlined {
 export function headlineOf(finding: Headlined): string {
   const { mismatch } = finding
   const words = rowsLeft(finding) ?? WORDS[mismatch.mismatch]?.(finding) ?? mismatch.summary
-  const driver = stepOf(finding)?.driver
+  const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
   const said = [driver && `${driver} is affected`, sessionsOf(finding), finding.diagnosis, words]
     .filter(Boolean)
     .join(': ')

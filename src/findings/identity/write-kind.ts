@@ -32,7 +32,7 @@ export class WriteKind {
   }
 
   /** The indices of such writes among the steps up to this one. */
-  allIn(plan: Plan, stepIndex = Number.POSITIVE_INFINITY): readonly number[] {
+  allIn(plan: Plan, stepIndex: number): readonly number[] {
     const steps = plan.steps.slice(0, stepIndex + 1)
     const all = steps.flatMap((step, at) => (this.isLike(step, plan) ? at : []))
     if (all.length === 0) return all

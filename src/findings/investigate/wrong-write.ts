@@ -18,25 +18,20 @@ interface Search {
 }
 
 /**
- * Whether one of these writes, before a mismatch, is the step at which the rows of the subject become wrong. It is not enough that
- * they are wrong later: a right write may only have prepared the fault of another statement.
+ * The index of the write of this kind at which the rows of the subject become wrong, before a mismatch. It is not enough that they
+ * are wrong later: a right write may only have prepared the fault of another statement.
  */
-export async function isWrongAt(
+export async function wrongWriteOf(
   kind: WriteKind,
   found: MismatchTrial,
   search: Search,
-): Promise<boolean> {
+): Promise<number | undefined> {
   const { evidence } = found.trial
   const writes = kind.allIn(evidence.plan, countOf(found) - 1)
   const after = (count: number) =>
     wrongTable(kind.isCommit ? upTo(evidence.plan, count) : committed(evidence, count), search)
   const first = await firstWrong(writes, (at) => after(at + 1))
-  return first !== undefined && (await after(first.stepIndex)) === undefined
-}
-
-/** Whether the steps of a case up to its write leave wrong rows. */
-export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {
-  return (await wrongTable(plan, search)) !== undefined
+  return first && (await after(first.stepIndex)) === undefined ? first.stepIndex : undefined
 }
 
 /**
@@ -104,8 +99,8 @@ function upTo(plan: Plan, count: number): Plan {
 
 const ROWS = 'rows:'
 
-/** Definitions do not count: a server may describe every table in its own way, which says nothing of its rows. */
-async function wrongTable(plan: Plan, { sides, investigation }: Search) {
+/** A table with wrong rows after a plan. Definitions do not count, because a server may describe every table in its own way. */
+export async function wrongTable(plan: Plan, { sides, investigation }: Search) {
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)

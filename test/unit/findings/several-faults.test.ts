@@ -8,7 +8,7 @@ import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { statementWithoutEffect } from '../../../src/findings/attribution/without-effect.js'
 import { WriteKind } from '../../../src/findings/identity/write-kind.js'
-import { isWrongAt } from '../../../src/findings/investigate/wrong-write.js'
+import { wrongWriteOf } from '../../../src/findings/investigate/wrong-write.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import type { StepRecord } from '../../../src/model/history.js'
 import { statementsOf } from '../../../src/model/plan.js'
@@ -461,7 +461,7 @@ test('the search for a wrong write does not send again what was never answered',
   expect(found?.mismatch.mismatch).toBe('hang')
   const search = { sides, investigation: how }
   const deletes = new WriteKind(plan, plan.steps.length - 1, true)
-  expect(found && (await isWrongAt(deletes, { trial, ...found }, search))).toBe(false)
+  expect(found && (await wrongWriteOf(deletes, { trial, ...found }, search))).toBeUndefined()
   expect(sent).toBe(1)
 })
 
