@@ -123,8 +123,8 @@ export class Findings {
 
   /**
    * Puts the differences of a trial into the queue, without those that are accepted or explained. Gives the trial as it was judged
-   * in the end, and the step after which everything may follow from a difference. With `isFurther` the log has a difference of this case
-   * already, and one that is written after the end of its case would be listed as not followed up.
+   * in the end, and the step after which everything may follow from a difference. `isFurther` marks a rerun by the investigator. Its
+   * differences are not logged as seen, because reports list those that come after the end of their case as not followed up.
    */
   async consider(
     asRun: Trial,
@@ -243,7 +243,7 @@ export class Findings {
       this.queue.forget(waiting)
       const { key } = waiting.difference
       const cause = this.explaining(waiting.difference)
-      // What has ended the endpoint is a cause of its own. Otherwise only the time was lacking to tell.
+      // A statement that has ended the endpoint is a cause of its own. Any other goes with the last finding that looked alike.
       const like = because instanceof TargetLost ? undefined : this.causes.lastLike(key)
       if (cause === undefined) this.asSeen(waiting, observed, like)
       else this.record.again(cause, waiting)
@@ -309,7 +309,7 @@ export class Findings {
         continue
       if (typeof cause === 'string')
         this.record.again(cause, { ...seen, difference, isConsequence: true })
-      // However many queries read such rows, they show in one way.
+      // One text for all queries, so that `known check` does not call the known difference too broad.
       else this.record.accepted({ ...occurrenceOf(cause, key, true), shows: 'wrong rows' }, from)
     }
     this.queue.forget(seen, fromStep)

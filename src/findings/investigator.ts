@@ -157,7 +157,7 @@ export class Investigator {
     const kind = new WriteKind(finding.case.plan, write.stepIndex, isMinimal)
     // What a baseline shows as well must not explain what a change has broken in other cases.
     if (!elsewhereText({ ...attribution })) place.writes.push({ cause, kind })
-    // Where `known add` cannot name the write, only its answers accept the smallest case. Those of many faults are equal.
+    // The answers of a smallest case are equal for many faults, so they are logged only where `known add` cannot name the write.
     if (!isMinimal || !kind.isTelling)
       place.follows(cause, await this.tried(finding.case.plan), write.stepIndex)
     await this.followsFrom([{ cause, kind }], this.found)

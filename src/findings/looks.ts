@@ -123,7 +123,7 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   'stale-read': asShown,
   // Types share the code that drops a fraction or forgets infinity.
   value: ({ shows }) => {
-    // An unsigned number that wraps at half of its range keeps its digits.
+    // The UBIGINT 2^63 wraps to -2^63, which looks like a wrong sign.
     const how = shows.replace(/^U\w*INT\w*\b.*: sign$/, 'wrapped').replace(/^.*: /, '')
     return !VAGUE.test(how) && how
   },

@@ -41,8 +41,8 @@ export interface KnownMatch {
   /** Operators and functions that the statement has, such as `~`. */
   readonly uses?: readonly string[]
   /**
-   * The skeleton of the write in the case that leaves wrong rows. Whatever reads the wrong rows of such a write is covered,
-   * and nothing else. The rest of the match then only says what the case itself shows.
+   * The skeleton of the write in the case that leaves wrong rows. The match then covers whatever reads the wrong rows of
+   * such a write. Its other properties serve `known check` alone.
    */
   readonly after?: string
 }

@@ -119,7 +119,7 @@ function delivered(statement: Statement, delivery: Delivery): Statement {
   )
 }
 
-/** Only a statement with one text can become shorter. What a driver sends is the point of its finding, and stays. */
+/** Removes the text for PostgreSQL, because only a statement with one text can be shortened. It stays where a driver sends it. */
 function inOneDialect(statement: Statement, session?: SessionSpec): Statement {
   const { postgres: _, ...one } = statement
   return session?.driver ? statement : one

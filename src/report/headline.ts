@@ -41,7 +41,7 @@ function sessionsOf({ steps = [], reduced }: Headlined): string | undefined {
   return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
 }
 
-/** The statement with the mismatch is innocent where it only reads what an earlier one has left. */
+/** Names the write in place of the statement with the mismatch, where that only reads the wrong rows. */
 function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefined {
   if (!write || write.stepIndex === mismatch.stepIndex) return undefined
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''

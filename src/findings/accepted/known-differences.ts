@@ -29,7 +29,7 @@ export class KnownDifferences {
   private readonly all: readonly KnownCase[]
   private readonly unsent: ReadonlyMap<string, KnownCase>
   private readonly byAnswers: ReadonlyMap<string, KnownCase>
-  /** Those with `after`. They match nothing by its looks, because only a run shows that such a write has left wrong rows. */
+  /** The known differences with `after`. `find` skips them, because only a run can show that a write has left wrong rows. */
   readonly writes: ReadonlyMap<KnownCase, WriteKind>
 
   constructor(all: readonly KnownCase[]) {

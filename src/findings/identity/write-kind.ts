@@ -3,7 +3,7 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { featuresOfCase, tellingIn, withoutTypes } from './case-features.js'
 
-/** The writes that are like one of a smallest case: of its kind, with its features, in a case with its types. */
+/** Recognises writes like the wrong one of a smallest case: the same kind of statement, with its features, in a case with its types. */
 export class WriteKind {
   /** The smallest case up to its write. */
   readonly plan: Plan
@@ -12,7 +12,7 @@ export class WriteKind {
   /** These are often those of a table, and not in the write itself. */
   private readonly types: readonly string[]
 
-  /** Without `needsTypes` the case has its types by chance. */
+  /** Leave `needsTypes` off where the case is not minimal: then its types may not matter. */
   constructor(plan: Plan, stepIndex: number, needsTypes: boolean) {
     const steps = plan.steps.slice(0, stepIndex + 1)
     this.plan = { ...plan, steps }
@@ -22,7 +22,7 @@ export class WriteKind {
     this.types = all.filter((one) => one.startsWith('type:'))
   }
 
-  /** False for a plain INSERT, which stands before nearly every mismatch. */
+  /** False for a plain INSERT, after which nearly every mismatch comes. */
   get isTelling(): boolean {
     return this.features.length + this.types.length > 0
   }

@@ -93,7 +93,7 @@ function listsWholeServer(plan: Plan): boolean {
   return statementsOf(plan).some(({ sql }) => lists.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql))
 }
 
-/** DuckDB lets that pass and PostgreSQL does not, so a server may refuse it without the fault that is sought. */
+/** DuckDB accepts a DEALLOCATE without a PREPARE and PostgreSQL does not, so a server may refuse it without the fault in question. */
 function deallocatesNothing(plan: Plan): boolean {
   const kinds = statementsOf(plan).map(({ sql }) => statementKind(sql))
   return kinds.includes('DEALLOCATE') && !kinds.includes('PREPARE')

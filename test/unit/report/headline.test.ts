@@ -160,7 +160,7 @@ test.each([
     'n1 and n2 differ in the rows of t: 2 rows and 0 rows',
   ],
 ] as const)(
-  'an end state is told without digests: %s, %s, %s, %s',
+  'an end state is reported without digests: %s, %s, %s, %s',
   (kind, of, left, right, end) => {
     const name = `${of}:\${schema}.t`
     const mismatch = {
@@ -174,7 +174,7 @@ test.each([
   },
 )
 
-test('a wrong name of a column is told with both names and its statement', () => {
+test('a wrong name of a column is reported with both names and its statement', () => {
   const names = { summary: 'column 2 has another name', reference: 'a', subject: 'a_1' }
   expect(headline({ mismatch: 'column-names', ...names }, { text: 'SELECT 0 a, 1 a' })).toBe(
     'a column has the wrong name at SELECT 0 a, 1 a: a became a_1',
