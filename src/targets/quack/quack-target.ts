@@ -52,7 +52,9 @@ export class QuackTarget implements Target {
     const { server } = this.parts
     const reason = await server.begin(scope)
     if (reason !== undefined) throw new TargetLost(this.facts.name, reason)
-    const made = await this.query(`CREATE SCHEMA ${quoteIdentifier(scope.schema)}`, scope)
+    // A statement whose answer was lost is sent again, and may have been executed.
+    const create = `CREATE SCHEMA IF NOT EXISTS ${quoteIdentifier(scope.schema)}`
+    const made = await this.query(create, scope)
     if (isSuccess(made)) return
     await server.client.clean(scope)
     throw new TargetLost(this.facts.name, reasonOf(made))

@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync } from 'node:fs'
+import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -198,6 +199,46 @@ test('a server that goes away is an unknown outcome, and then a lost target', as
   const late = await target.open('any', SCOPE)
   expect((await send(late, 'SELECT 1')).outcomes.map(shape)).toEqual(['connection-lost'])
   await expect(target.reset(SCOPE)).rejects.toThrow(TargetLost)
+})
+
+/** The port of a relay that closes the connection once, when the server has executed this text and answers. */
+async function losingAnswerTo(text: string, port: number): Promise<number> {
+  let isLost = false
+  const relay = createServer((client) => {
+    const server = connect(port, '127.0.0.1')
+    for (const socket of [client, server]) socket.on('error', () => undefined)
+    client.on('data', (chunk) => {
+      if (isLost || !chunk.includes(text)) return
+      isLost = true
+      server.unpipe(client)
+      server.once('data', () => client.destroy()).resume()
+    })
+    client.on('close', () => server.destroy())
+    client.pipe(server).pipe(client)
+  })
+  await new Promise<void>((resolve) => relay.listen(0, '127.0.0.1', resolve))
+  onTestFinished(() => void relay.close())
+  return (relay.address() as AddressInfo).port
+}
+
+describe('the schema of a scope', () => {
+  test('is used and dropped where it was made and the answer was lost', async () => {
+    const { port } = await startServer()
+    const target = await openTarget(await losingAnswerTo(`CREATE SCHEMA "${SCOPE.schema}"`, port))
+    await target.reset(SCOPE)
+    const session = await target.open('any', SCOPE)
+    const { outcomes } = await send(session, 'SELECT current_schema()')
+    expect(outcomes.map(shape)).toEqual([[['${schema}']]])
+    await target.clean(SCOPE)
+    expect(await target.sweep()).toEqual([])
+  })
+
+  test('is not taken over from somebody else, however often it is tried', async () => {
+    const { server } = await freshSession()
+    const other = await openTarget(server.port)
+    await expect(other.reset(SCOPE)).rejects.toThrow('already exists')
+    await expect(other.reset(SCOPE)).rejects.toThrow('already exists')
+  })
 })
 
 test('sessions go to the nodes that the plan chose', async () => {
