@@ -76,14 +76,16 @@ function columnDropper(plan: Plan, name: string, grammar: Grammar) {
   const users = withDependents(name, shapes)
   return {
     columns: table.columns.map((column) => column.name),
-    /** Undefined if that would remove the last step, which shows the finding. */
+    /** Undefined if that would remove the last step, which shows the finding, or leave the column in a text for PostgreSQL. */
     without: (columns: readonly string[]) => {
       const drop = { table, users, names: new Set(columns) }
       const steps = plan.steps.map((step, index) => {
         const tree = parsed.get(index)
         return tree ? withoutColumns(step, tree, { drop, grammar }) : step
       })
-      if (steps.at(-1) === undefined) return undefined
+      const isHalf = (step: Step | undefined, index: number) =>
+        step?.kind === 'statement' && step !== plan.steps[index] && step.statement.postgres
+      if (steps.at(-1) === undefined || steps.some(isHalf)) return undefined
       return { ...plan, steps: steps.flatMap((step) => step ?? []) }
     },
   }

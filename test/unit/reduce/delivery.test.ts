@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { type Driver, statementsOf } from '../../../src/model/plan.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
+import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { reduceWhile } from './reduce-while.js'
 
 const UNLIMITED = { maxExecutions: 100_000, shouldStop: () => false }
@@ -30,4 +31,20 @@ test("PostgreSQL's words stay where they fail, and where a driver sends them", a
   const whole = [[BOTH.sql, BOTH.postgres]]
   expect(await smallest(({ postgres }) => postgres !== undefined)).toEqual(whole)
   expect(await smallest(checkpoints, { name: 'pgx 5', startup: {} })).toEqual(whole)
+})
+
+test('a column is not removed from only one of the two texts of its table', async () => {
+  const postgres = 'CREATE TABLE t (c BYTEA, d INTEGER)'
+  const table = statement('CREATE TABLE t (c BLOB, d INTEGER)', { postgres })
+  const plan = {
+    sessions: [{ name: 'a', node: 'any' }],
+    steps: [{ kind: 'statement', session: 'a', statement: table }],
+    features: [],
+  } as const
+  const { case: reduced } = await reduceWhile(
+    { header: {}, plan },
+    async (candidate) => statementsOf(candidate.plan).some((one) => one.postgres !== undefined),
+    { ...UNLIMITED, grammar: await duckdbGrammar() },
+  )
+  expect(statementsOf(reduced.plan)).toEqual([table])
 })
