@@ -83,8 +83,16 @@ async function reduceAll(search: Search, options: ReduceOptions): Promise<void> 
     if (round === 1) hasOlderJournal = isOlderJournal(search, options)
     before = search.plan
     for (const phase of phases) await runPhase(phase, search, { ...options, hasOlderJournal })
-    // Every single removal, also those that no phase has tried: if none still fails, the case is minimal.
-    if (before === search.plan) await search.first(plansOf(lastAttempts(search.plan, options)))
+    if (before === search.plan) await removeOne(search, options)
+  }
+}
+
+/** Tries every single removal, also those that no phase has tried. If none still fails often enough, the case is minimal. */
+async function removeOne(search: Search, options: ReduceOptions): Promise<void> {
+  const { case: before } = search
+  while ((await search.first(plansOf(lastAttempts(before.plan, options)))) !== undefined) {
+    if (!options.isSound || (await options.isSound(search.case))) return
+    search.returnTo(before)
   }
 }
 

@@ -23,7 +23,7 @@ export interface FoundMismatch {
  */
 export interface MismatchSignature {
   readonly oracle: string
-  readonly mismatch: string
+  readonly mismatch: Mismatch['mismatch']
   /** The kinds of the statements in the text with the mismatch, such as `SELECT`; empty for the end state. */
   readonly verbs: ReadonlySet<string>
   /** Each side's answer: `ok`, or the class of an error, with its message where the errors are what differs. */

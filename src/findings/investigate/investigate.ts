@@ -232,8 +232,11 @@ async function conclude(
   const runs = { ...counted, instead: first.instead }
   const finding = findingOf(shown, { sides, from: original.header.from, plan, runs })
   investigation.tell?.('asking whose fault it is')
+  // A large case is counted with the known flaky fault whatever the votes say, and each vote runs all of it.
+  const isLarge = investigation.isBriefIfFlaky && !shrunk?.reduction.minimal
+  const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =
-    (!shrunk && isUnconfirmed(first)) || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
+    isUnseen || isLarge || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
       ? undefined
       : await attribute({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
           ...investigation,

@@ -6,6 +6,7 @@ import type { Grammar } from '../../sql/peg/grammar.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import type { Sides, TrialSettings } from '../../trial/trial.js'
 import type { MismatchSignature } from '../identity/signature.js'
+import { isUnanswered } from '../unanswered.js'
 import { type CandidateCounts, candidateRunner, type MismatchTrial } from './candidates.js'
 import {
   attemptsFor,
@@ -65,7 +66,7 @@ export interface ConfirmedReduction {
 }
 
 /**
- * Reduces a case and runs the result once more. Where that does not show the finding, there are two possible reasons.
+ * Reduces a case and runs the result again. Where that does not show the finding every time, there are two possible reasons.
  * Either concurrent candidates disturbed each other: then the reduction is repeated one by one. Or the finding is
  * flaky: then each candidate is run several times. Undefined where the finding was not seen again at all.
  */
@@ -75,17 +76,20 @@ export async function shrink(
   options: ShrinkOptions = {},
 ): Promise<ConfirmedReduction | undefined> {
   const isSure = task.runs.seen === task.runs.of
-  const sure = isSure ? await reduceSure(task, sides, options) : undefined
-  if (sure) return sure
-  const more = await countRuns(task.original.plan, task.signature, sides, {
-    ...task,
-    times: FLAKY_RUNS,
-  })
-  const all = isSure ? more : together(task.runs, more)
   const alone = isSure ? { ...options, lanes: undefined, journal: undefined } : options
-  const again = all.seen === all.of ? await reduceSure(task, sides, alone) : undefined
-  if (again || all.seen === 0) return again
-  return reduceFlaky({ ...task, runs: all }, sides, alone)
+  let small = isSure ? await reduceSure(task, sides, options) : undefined
+  let { runs } = task
+  if (!small) {
+    const times = { ...task, times: FLAKY_RUNS }
+    const more = await countRuns(task.original.plan, task.signature, sides, times)
+    runs = isSure ? more : together(runs, more)
+    if (runs.seen === 0) return undefined
+    if (runs.seen === runs.of) small = await reduceSure(task, sides, alone)
+  }
+  if (small && (isOftenEnough(small.runs, runs) || task.shouldStop())) return small
+  const often = await reduceFlaky({ ...task, runs }, sides, alone)
+  // A small case that seldom shows the finding helps more than the original, which is kept beside it.
+  return often?.reduction.case === task.original ? (small ?? often) : often
 }
 
 function common(
@@ -98,7 +102,10 @@ function common(
   return { ...limits, grammar, onProgress, ...journal?.(signature) }
 }
 
-/** Reduces a finding that shows in every run. The reduced case is run once more on the campaign's own sides. */
+/**
+ * Reduces a finding that shows in every run, and confirms the result on the campaign's own sides. A large case meets a flaky fault
+ * every time, and its last candidate may have met it by chance.
+ */
 async function reduceSure(
   task: ShrinkTask,
   sides: Sides,
@@ -110,12 +117,21 @@ async function reduceSure(
     isKept: options.journal !== undefined,
   })
   const reduction = await reduceCase(task.original, runner.stillFails, common(task, options))
-  const times = { ...task, times: 1, shouldStop: undefined }
-  const again = await unlessCutShort(() =>
-    countRuns(reduction.case.plan, task.signature, sides, times),
-  )
-  const shown = again ? again.last : (runner.shown(reduction.case) ?? task.runs.last)
-  return shown && { reduction, tiers: runner.tiers, runs: task.runs, shown }
+  const count = (times: number) =>
+    unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
+  // Each crash may cost a start of the server.
+  const isOnce = isUnanswered(task.signature) || task.runs.of === 0
+  const isConfirmed = reduction.case === task.original && task.runs.last !== undefined
+  const again = isConfirmed ? task.runs : await count(isOnce ? 1 : task.runs.of)
+  if (!again || again.seen === again.of) {
+    const shown = again?.last ?? runner.shown(reduction.case) ?? task.runs.last
+    return shown && { reduction, tiers: runner.tiers, runs: task.runs, shown }
+  }
+  const more = isUnanswered(task.signature) ? undefined : await count(FLAKY_RUNS - again.of)
+  const runs = more ? together(again, more) : again
+  // Each candidate had one run, so what was kept may not be needed.
+  const unproven = { ...reduction, minimal: false, mattered: [] }
+  return runs.last && { reduction: unproven, tiers: runner.tiers, runs, shown: runs.last }
 }
 
 /** Reduces a flaky finding. Each candidate is run until it shows the finding, so often that few are missed. */

@@ -32,7 +32,7 @@ function sidesWith(lie: Lie, left: Target = duckdbs.reference): Sides {
 async function shrunk(
   text: string,
   sides: Sides,
-  more: ShrinkOptions & { confirm?: number; grammar?: Grammar } = {},
+  more: ShrinkOptions & { confirm?: number; grammar?: Grammar; shouldStop?: () => boolean } = {},
 ) {
   const { plan } = parseCase(text, 'a.sql')
   let shown = mismatchOf(await tryPlan(plan, sides, oracles, settings))
@@ -55,7 +55,7 @@ async function shrunk(
     oracles,
     settings,
     grammar: more.grammar,
-    shouldStop: () => false,
+    shouldStop: more.shouldStop ?? (() => false),
   }
   return shrink(task, sides, more)
 }
@@ -184,6 +184,42 @@ test('what shows now and then is reduced to the same case, and its odds are told
   expect(result?.runs.of).toBe(20)
   expect(result?.runs.seen).toBeGreaterThan(0)
   expect(result?.runs.seen).toBeLessThan(20)
+})
+
+/** Every fifth answer has the fault, so any five queries in a row meet it. */
+function everyFifth(lie: Lie, first: number): Lie {
+  let answers = first
+  return (sql, outcome) => {
+    answers += 1
+    return answers % 5 === 0 ? lie(sql, outcome) : undefined
+  }
+}
+
+test.each([0, 3])(
+  'a case that met a flaky fault by chance is not called sure (from answer %i)',
+  async (first) => {
+    const text = `SELECT ${A_BLOB};`.repeat(5)
+    const result = await shrunk(text, sidesWith(everyFifth(BLOB, first)), { confirm: 3 })
+    const { seen = 0, of = 1 } = result?.runs ?? {}
+    const count = textsOf(result).filter((sql) => sql.includes('::BLOB')).length
+    expect(count).toBeGreaterThanOrEqual(3)
+    expect(seen / of).toBe(count / 5)
+  },
+)
+
+test('a small case that seldom shows the finding is kept where no time is left for a better one', async () => {
+  let isLate = false
+  const sides = sidesWith(everyFifth(BLOB, 0))
+  const result = await shrunk(`SELECT ${A_BLOB};`.repeat(5), sides, {
+    confirm: 3,
+    shouldStop: () => isLate,
+    onProgress: ({ case: { plan } }) => {
+      isLate ||= plan.steps.length < 5
+    },
+  })
+  expect(textsOf(result).length).toBeLessThan(5)
+  expect(result?.runs.seen).toBeLessThan(result?.runs.of ?? 0)
+  expect(result?.reduction.minimal).toBe(false)
 })
 
 test.each([
