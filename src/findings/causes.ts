@@ -8,6 +8,7 @@ import {
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
+import { WriteKind } from './identity/write-kind.js'
 import type { Finding } from './investigate/finding.js'
 import {
   alwaysOf,
@@ -38,12 +39,14 @@ const SAME_IN_A_ROW = 3
 interface FoundCase extends Pick<Finding, 'id' | 'status' | 'case'> {
   readonly reduction?: { readonly minimal: boolean }
   readonly attribution?: { readonly diagnosis?: string }
+  readonly write?: { readonly stepIndex: number }
 }
 
 type Features = ReadonlySet<string>
 
 const NOTHING: Features = new Set()
 const FLEETING: Features = new Set(['fleeting'])
+const ANY_WRITE = 'any write'
 
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
@@ -98,10 +101,11 @@ export class Causes {
 
   /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
   private sameAs(traits: Traits): string | undefined {
-    const { finding, key, features, family, type, sent, computed, faults } = traits
+    const { finding, key, features, family, type, sent, computed, faults, write } = traits
     const looks = [...symptomsOf(key), ...faults, ...errorsOf(key, features), sent || type]
     return (
       this.find([finding.id, ...looks, family, computed], () => features) ??
+      this.find([write?.look, write && ANY_WRITE], () => write?.features ?? NOTHING) ??
       this.narrower(family, features)
     )
   }
@@ -124,13 +128,17 @@ export class Causes {
   }
 
   private explainByCase(id: string, traits: Traits, isOnlyBehind: boolean): void {
-    const { finding, key, features, needs, family, type, sent, computed, faults } = traits
+    const { finding, key, features, needs, family, type, sent, computed, faults, write } = traits
     const { plan } = finding.case
     const isFirst = id === finding.id
+    const isPlain = write !== undefined && tellingIn(write.features).length === 0
+    // A node that misses plain writes, or any at times, differs from the others after every long case.
+    const isDiverging = key.kind === 'nodes' && (isPlain || finding.status === 'flaky')
+    if (write) this.explain(id, [write.look, isPlain && ANY_WRITE], write.needs)
     this.explain(id, [
       finding.id,
       formOf(key),
-      (isOfAnyStatement(key) || key.kind === 'invariant') && symptomOf(key),
+      (isOfAnyStatement(key) || key.kind === 'invariant' || isDiverging) && symptomOf(key),
       !key.uses?.length && alwaysOf(key),
     ])
     // A later finding of a cause may show a second fault as well.
@@ -220,7 +228,15 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
     sent: isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
     computed: finding.reduction?.minimal === true && computedOf(key, needs),
     faults: faultsOf(plan, key, finding.attribution?.diagnosis),
+    write: writeOf(finding),
   }
+}
+
+/** The statements after a wrong write only read its rows, so their features say nothing of the cause. */
+function writeOf({ write, reduction, case: { plan } }: FoundCase) {
+  if (!write || !reduction?.minimal) return undefined
+  const { kind, needs, plan: upToIt } = new WriteKind(plan, write.stepIndex, true)
+  return { look: `write: ${kind}`, needs, features: featuresOfCase(upToIt) }
 }
 
 /** Without what a case needs to have rows, unless nothing else is there. */

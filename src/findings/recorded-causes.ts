@@ -33,7 +33,7 @@ function findingsIn(log: readonly RunEvent[]) {
 }
 
 function addOne(causes: Causes, event: EventOf<'finding-closed'>, reduction: Reduced): string {
-  const { id, status, observed, sighting, mismatch } = event
+  const { id, status, observed, sighting, mismatch, write } = event
   if (!sighting) return id
   const smallest = parseCase(event.case, id)
   const { oracle = '' } = smallest.header
@@ -43,5 +43,5 @@ function addOne(causes: Causes, event: EventOf<'finding-closed'>, reduction: Red
     return id
   }
   const attribution = { diagnosis: event.diagnosis }
-  return causes.add({ id, status, case: smallest, reduction, attribution }, key, key)
+  return causes.add({ id, status, case: smallest, reduction, attribution, write }, key, key)
 }

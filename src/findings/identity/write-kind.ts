@@ -7,7 +7,7 @@ import { featuresOfCase, tellingIn, withoutTypes } from './case-features.js'
 export class WriteKind {
   /** The smallest case up to its write. */
   readonly plan: Plan
-  private readonly kind: string | undefined
+  readonly kind: string | undefined
   private readonly features: readonly string[]
   /** These are often those of a table, and not in the write itself. */
   private readonly types: readonly string[]
@@ -22,9 +22,13 @@ export class WriteKind {
     this.types = all.filter((one) => one.startsWith('type:'))
   }
 
+  get needs(): ReadonlySet<string> {
+    return new Set([...this.features, ...this.types])
+  }
+
   /** False for a plain INSERT, after which nearly every mismatch comes. */
   get isTelling(): boolean {
-    return this.features.length + this.types.length > 0
+    return this.needs.size > 0
   }
 
   get isCommit(): boolean {

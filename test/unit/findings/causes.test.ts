@@ -309,6 +309,44 @@ test('wrong rows that come and go are one cause, whatever is left of their cases
   expect([always('abs', false), always('sign', true)]).toEqual(['0', 'sign'])
 })
 
+/** The causes of smallest cases whose last step only reads what the one before it has left. */
+function causesOfWrites(causes: Causes, kind: DifferenceKey['kind'], ...texts: readonly string[]) {
+  return texts.map((text, at) => {
+    const small = parseCase(text, 'a.sql')
+    const key = { oracle: 'state', kind, shows: `shown ${at}`, types: [], skeleton: skeleton(text) }
+    const write = { stepIndex: small.plan.steps.length - 2 }
+    const found = { id: `${at}`, case: small, reduction: { minimal: true }, write }
+    return Number(causes.add({ ...found, status: 'confirmed' }, key, key))
+  })
+}
+
+const INSERT = `${TABLE} INSERT INTO t VALUES (0);`
+
+test('a wrong write is one cause, whichever query reads its rows', () => {
+  const [afterUpdate, counted, summed, deleted] = [
+    `${TABLE} UPDATE t SET c = 0; INSERT INTO t VALUES (0); SELECT 0 FROM t;`,
+    `${INSERT} SELECT count() FROM t;`,
+    `${INSERT} SELECT sum(1) FROM t;`,
+    `${INSERT} DELETE FROM t; SELECT 0 FROM t;`,
+  ] as const
+  const of = (...texts: string[]) => causesOfWrites(new Causes(), 'value', ...texts)
+  expect(of(afterUpdate, counted, summed, deleted)).toEqual([0, 0, 0, 0])
+  expect(of(deleted, counted)).toEqual([0, 1])
+})
+
+test('nodes that differ after a plain write are not looked into again, and after a certain function they are', () => {
+  const explains = (text: string) => {
+    const causes = new Causes()
+    causesOfWrites(causes, 'nodes', `${text} SELECT 0;`)
+    const other = hang('MERGE INTO u USING v ON true WHEN MATCHED THEN DELETE', 'INTEGER')
+    const seen = (kind: DifferenceKey['kind']) =>
+      causes.explaining({ ...other, key: { ...other.key, kind, shows: 'shown 0' } })
+    return [seen('nodes'), seen('state')]
+  }
+  expect(explains(INSERT)).toEqual(['0', undefined])
+  expect(explains(`${TABLE} INSERT INTO t SELECT txid_current();`)).toEqual([undefined, undefined])
+})
+
 test('an unexpected NoData and an unexpected RowDescription are one cause', () => {
   const broken = (type: string) =>
     [

@@ -7,9 +7,11 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { statementWithoutEffect } from '../../../src/findings/attribution/without-effect.js'
+import { Findings } from '../../../src/findings/findings.js'
 import { WriteKind } from '../../../src/findings/identity/write-kind.js'
 import { wrongWriteOf } from '../../../src/findings/investigate/wrong-write.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
+import { Interrupted, TargetLost } from '../../../src/model/errors.js'
 import type { StepRecord } from '../../../src/model/history.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
@@ -463,6 +465,33 @@ test('the search for a wrong write does not send again what was never answered',
   const deletes = new WriteKind(plan, plan.steps.length - 1, true)
   expect(found && (await wrongWriteOf(deletes, { trial, ...found }, search))).toBeUndefined()
   expect(sent).toBe(1)
+})
+
+test.each([
+  ['goes with the last finding that looked alike when the time is over', new Interrupted(), 1],
+  ['is a cause of its own when the endpoint is lost', new TargetLost('subject', 'it is gone'), 2],
+])('a statement that was never answered %s', async (_, because, count) => {
+  const hangs: Lie = (sql) =>
+    /abs|sign/.test(sql) ? { kind: 'unknown', reason: 'timeout', detail: '' } : undefined
+  const subject = lyingTarget(two.honest, hangs)
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const options = {
+    ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
+    ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
+    ...{ signal: new AbortController().signal, perturbed: async () => [] },
+  }
+  const record = new Recorded()
+  const findings = new Findings(sides, options, record)
+  const meet = async (text: string) => {
+    const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, options.oracles, two.settings)
+    await findings.consider(trial, FROM)
+  }
+  await meet('SELECT abs(1);')
+  await findings.next()
+  await meet('SELECT sign(1);')
+  await findings.end(because)
+  expect(record.findings).toHaveLength(2)
+  expect(new Set(record.causes).size).toBe(count)
 })
 
 test('an invariant stays the finding where its query is only wrong with tables', async () => {
