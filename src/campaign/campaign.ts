@@ -166,7 +166,7 @@ class Campaign {
     this.log = log
     const settings = { ...options.settings, onCut: (cut: LostConnection) => log.cut(cut) }
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
-    this.findings = new Findings(sides, { ...found, tell: (phase) => this.tell(phase) }, log)
+    this.findings = new Findings(sides, found, log)
     const waits = new WaitRecorder(emit, sides.subject.facts.name)
     const onClients = (group: ClientGroup) => waits.record(this.current, group)
     const trialsWithin = (timeoutMs: number) =>
@@ -315,7 +315,7 @@ class Campaign {
     const { id, plan } = planned
     this.current = id
     this.findings.begin(id)
-    this.tell('running')
+    this.options.tell?.(`${id.workload} #${id.index}: running`)
     const startedMs = this.options.nowMs()
     const part = ran?.part ?? (await trials.run(plan))
     const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
@@ -412,11 +412,6 @@ class Campaign {
       return { kind: 'budget', reason: `${count} findings are enough` }
     }
     return undefined
-  }
-
-  private tell(phase: string): void {
-    const { workload, index } = this.current
-    this.options.tell?.(`${workload} #${index}: ${phase}`)
   }
 
   /** Reports what was seen beside the verdicts, and returns the features that no earlier case had. */

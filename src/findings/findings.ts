@@ -291,7 +291,10 @@ export class Findings {
       conclude: (result) => this.conclude(waiting, result),
     }
     const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
-    return new Investigator(waiting, place, { ...options, settings }).run()
+    // Other cases may have run since this one.
+    const name = options.isFile ? '' : `${from.workload} #${from.index}: `
+    const tell = (phase: string) => options.tell?.(`${name}${phase}`)
+    return new Investigator(waiting, place, { ...options, settings, tell }).run()
   }
 
   /** Logs the wrong rows after a wrong write, and the wrong end state, under their cause, so that `known add` accepts these answers, too. */

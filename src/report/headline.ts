@@ -185,7 +185,8 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   state: endState,
   nodes: endState,
-  'lost-commit': ({ mismatch: { summary } }) => `an acknowledged commit is lost: ${summary}`,
+  'lost-commit': ({ mismatch: { summary } }) =>
+    summary.includes('acknowledged') ? summary : `an acknowledged commit is lost: ${summary}`,
 }
 
 /** What the subject says always, and what would have been right each time. */
