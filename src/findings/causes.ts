@@ -234,8 +234,9 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
 
 /** The statements after a wrong write only read its rows, so their features say nothing of the cause. */
 function writeOf({ write, reduction, case: { plan } }: FoundCase) {
-  if (!write || !reduction?.minimal) return undefined
-  const { kind, needs, plan: upToIt } = new WriteKind(plan, write.stepIndex, true)
+  if (!write) return undefined
+  const isMinimal = reduction?.minimal === true
+  const { kind, needs, plan: upToIt } = new WriteKind(plan, write.stepIndex, isMinimal)
   return { look: `write: ${kind}`, needs, features: featuresOfCase(upToIt) }
 }
 

@@ -19,7 +19,7 @@ import {
 } from './investigate/investigate.js'
 import { oneAfterAnother } from './investigate/one-after-another.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
-import { withWrite, wrongTable, wrongWriteOf } from './investigate/wrong-write.js'
+import { isStillWrong, withWrite, wrongWriteOf } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
 import { familyOf, OF_CONTENTS } from './looks.js'
 import type { WaitingDifference } from './queue.js'
@@ -142,7 +142,7 @@ export class Investigator {
     for (const { cause, kind } of writes) {
       const stepIndex = await wrongWriteOf(kind, inTurn, search)
       // Once an accepted fault is mended, it must not stand for a new one of such writes.
-      const isThere = () => typeof cause === 'string' || wrongTable(kind.plan, search)
+      const isThere = () => typeof cause === 'string' || isStillWrong(kind, search)
       if (stepIndex !== undefined && (await isThere())) return { cause, kind, stepIndex }
     }
     return undefined

@@ -44,7 +44,19 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   if (status !== 'confirmed' || !isOfRows(mismatch.mismatch) || trial.evidence.concurrent)
     return finding
   const write = await unlessCutShort(() => firstWrongWrite(finding, search))
-  return write ? { ...finding, write } : finding
+  if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
+  const { attribution } = finding
+  if (!attribution || mismatch.mismatch !== 'state') return finding
+  return { ...finding, attribution: { ...attribution, diagnosis: RIGHT_ROWS } }
+}
+
+/** The subject may compute that query wrongly, or store what no text shows, such as the member of a UNION. */
+const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their checksum differs'
+
+/** Whether the smallest case of a write still leaves wrong rows. */
+export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {
+  const { evidence } = await tryPlan(plan, search.sides, [], search.investigation.settings)
+  return (await wrongTable(committed(evidence, plan.steps.length), search)) !== undefined
 }
 
 /** How many steps are run again. The step of the mismatch is included only for wrong rows; otherwise it may hang or crash the server. */
@@ -54,15 +66,22 @@ function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): n
 }
 
 /** Undefined also where the search takes longer than a reduction may. */
-async function firstWrongWrite(finding: Finding, search: Search): Promise<WrongRows | undefined> {
-  const { plan } = finding.case
+async function firstWrongWrite(finding: Finding, search: Search) {
   const { nowMs, reduceBudgetMs } = search.investigation
   const deadlineMs = nowMs() + reduceBudgetMs
+  const { evidence } = finding.trial
   const steps = Array.from({ length: countOf(finding) }, (_, at) => at)
-  const after = (at: number) => wrongTable(upTo(plan, at + 1), search)
-  if ((await after(steps.length - 1)) === undefined) return undefined
-  const first = await firstWrong(steps, after, () => nowMs() > deadlineMs)
-  return first && rowsOf(first.table, upTo(plan, first.stepIndex + 1), search)
+  const asItIs = (at: number) => upTo(finding.case.plan, at + 1)
+  // A smallest case does not end a transaction in which it reads the wrong rows.
+  const ended = (at: number) => committed(evidence, at + 1)
+  const isOpen = ended(steps.length - 1).steps.length > steps.length
+  for (const planOf of isOpen ? [asItIs, ended] : [asItIs]) {
+    const after = (at: number) => wrongTable(planOf(at), search)
+    if ((await after(steps.length - 1)) === undefined) continue
+    const first = await firstWrong(steps, after, () => nowMs() > deadlineMs)
+    return first && rowsOf(first, planOf(first.stepIndex), search)
+  }
+  return undefined
 }
 
 /** The first of these steps after which a table is wrong. Short beginnings are tried first, because they are quick. */
@@ -100,7 +119,7 @@ function upTo(plan: Plan, count: number): Plan {
 const ROWS = 'rows:'
 
 /** A table with wrong rows after a plan. Definitions do not count, because a server may describe every table in its own way. */
-export async function wrongTable(plan: Plan, { sides, investigation }: Search) {
+async function wrongTable(plan: Plan, { sides, investigation }: Search) {
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
@@ -119,11 +138,12 @@ function objectsOf({ state }: History): readonly ReadonlyMap<string, string>[] {
 
 const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
 
-/**
- * Reads a table on each node, as text, so that no fault of a type on the wire is in the way. Undefined where it is right: then the
- * subject only computes the digest of its rows wrongly.
- */
-async function rowsOf(table: string, plan: Plan, search: Search): Promise<WrongRows | undefined> {
+/** Reads a table on each node, as text, so that no fault of a type on the wire is in the way. Undefined where that fails. */
+async function rowsOf(
+  { table, stepIndex }: Pick<WrongRows, 'table' | 'stepIndex'>,
+  plan: Plan,
+  search: Search,
+): Promise<WrongRows | typeof RIGHT_ROWS | undefined> {
   const { sides, investigation } = search
   const name = table.replaceAll(/(?<=^|\.)(?!\$\{)[^.]+/g, (part) => quoteIdentifier(part))
   const query = statement(`SELECT CAST(COLUMNS(*) AS VARCHAR) FROM ${name}`)
@@ -136,17 +156,19 @@ async function rowsOf(table: string, plan: Plan, search: Search): Promise<WrongR
   const read = { ...plan, sessions, steps: [...plan.steps, ...reads] }
   const { evidence } = await tryPlan(read, sides, [], investigation.settings)
   const both = [evidence.reference, evidence.subject]
+  let isRight = true
   for (let at = plan.steps.length; at < read.steps.length; at += 1) {
     const [right, said] = both.map(({ records }) => records[at]?.outcomes[0])
     const compared = compareOutcomes(right, said, { comparison: AS_BAG, profile: sides.profile })
+    isRight &&= compared.kind === 'same' && said?.kind === 'rows'
     if (compared.kind !== 'different') continue
     const { difference } = compared
     const summary = isOfRows(difference.mismatch) ? difference.summary : absence(right, said)
     if (!summary) continue
     const [reference, subject] = [asStored(difference.reference), asStored(difference.subject)]
-    return { summary, reference, subject, table, stepIndex: plan.steps.length - 1 }
+    return { summary, reference, subject, table, stepIndex }
   }
-  return undefined
+  return isRight ? RIGHT_ROWS : undefined
 }
 
 /** The first line names the columns, which are VARCHAR only in this query. */

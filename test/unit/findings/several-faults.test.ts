@@ -381,13 +381,15 @@ test('no write is blamed where only the digest of right rows is wrong', async ()
   }
   const { writes } = await lookedInto(`${COUNTER} SELECT sum(c) FROM t;`, NO_LIE, wrongDigest, BOTH)
   expect(writes).toEqual([undefined])
+  const { diagnoses } = await lookedInto(COUNTER, NO_LIE, wrongDigest, [state])
+  expect(diagnoses).toEqual([expect.stringMatching(/^a SELECT shows the right rows/)])
 })
 
 /** As `known add` writes it. */
-function acceptedIncrement(): KnownDifferences {
+function acceptedIncrement(before = ''): KnownDifferences {
   const after = 'after="UPDATE i1 SET i2 = i2 + INTEGER"'
   const one = accepted(`kind=value skeleton="SELECT i1 FROM i2" ${after}`, 'increments')
-  const text = 'CREATE TABLE t (c INTEGER); INSERT INTO t VALUES (0); UPDATE t SET c = c + 1;'
+  const text = `CREATE TABLE t (c INTEGER); INSERT INTO t VALUES (0); ${before} UPDATE t SET c = c + 1;`
   return new KnownDifferences([{ ...one, case: parseCase(`${text} SELECT c FROM t;`, 'k.sql') }])
 }
 
@@ -401,6 +403,31 @@ SELECT max(c) FROM t;`
   const subject = mistakenTarget(twice, (sql) => sql.replace('sum(', '1 + sum('))
   const second = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
   expect(second.cases).toEqual([expect.stringMatching(/^(?!.*UPDATE).*sum\(/s)])
+})
+
+/** As a server that applies an increment twice, but only inside of a transaction. */
+function countsTwiceInTransaction(): Target {
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    let isOpen = false
+    const send: typeof session.send = async (sent, limits) => {
+      const sql = isOpen ? sent.sql.replace(/\+ (\d+)/, '+ 2 * $1') : sent.sql
+      const reply = await session.send({ ...sent, sql }, limits)
+      isOpen = reply.status === 'T'
+      return reply
+    }
+    return { send, cancel: () => session.cancel(), close: () => session.close() }
+  }
+  return { ...lyingTarget(two.honest, NO_LIE), open }
+}
+
+test('a write that is only wrong in a transaction is named, and accepted by its smallest case', async () => {
+  const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 3; SELECT sum(c) FROM t; SELECT max(c) FROM t;`
+  const found = await lookedInto(text, NO_LIE, countsTwiceInTransaction(), BOTH)
+  expect(found.writes).toEqual([expect.stringMatching(/^\$\{schema\}\.t: \(\d\) became \(\d\)$/)])
+  const known = acceptedIncrement('BEGIN;')
+  const again = await lookedInto(text, NO_LIE, countsTwiceInTransaction(), BOTH, known)
+  expect([again.cases, again.accepted]).toEqual([[], ['increments']])
 })
 
 test('an accepted write is accepted inside of a transaction', async () => {
