@@ -250,7 +250,7 @@ function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
 
 /** The types that the finding is about, where other findings have the same cause. */
 function typesOf({ sighting, shows = [] }: Headlined): readonly string[] {
-  const others = /\bFROM\b/.test(sighting?.skeleton ?? '') ? [] : typesIn(shows)
+  const others = /\b(?:FROM|WHERE)\b/.test(sighting?.skeleton ?? '') ? [] : typesIn(shows)
   return others.length === 0 ? [] : [...new Set([...(sighting?.types ?? []), ...others])]
 }
 

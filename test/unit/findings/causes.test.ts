@@ -225,6 +225,16 @@ test('a fault of an operator is one cause in whichever statement, and that of an
   ).toEqual([0, 0, 0, 3])
 })
 
+test('an operator that is a word is one cause in a query, a join and an UPDATE', () => {
+  const texts = [
+    'SELECT 0 WHERE NOT EXISTS (SELECT 0 WHERE NULL IS NULL);',
+    `${TABLE} UPDATE t SET c = 0 WHERE NULL IS NULL;`,
+    `${TABLE} SELECT x.c FROM t LEFT JOIN t x ON NULL IS NULL;`,
+    "SELECT 0 WHERE 'a' LIKE 'a';",
+  ]
+  expect(causesOf(...texts.map((text) => [text, {}] as const))).toEqual([0, 0, 0, 3])
+})
+
 test('what only makes rows and shows them does not tell two causes apart', () => {
   const paged = (from: string) =>
     [`-- @delivery extended fetch=2\nSELECT ${from};`, { kind: 'row-count' }] as const
