@@ -15,7 +15,6 @@ import type {
   TargetFacts,
 } from '../../model/target.js'
 import { withoutCapabilities } from '../../model/without-capability.js'
-import { quoteIdentifier } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type FilesDirectory, type SecretSource } from '../binder.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
@@ -25,6 +24,7 @@ import { firstCell } from '../first-cell.js'
 import { OWN_PREFIX } from '../own-names.js'
 import { generic } from '../profile/generic.js'
 import { profileNamed } from '../profile/named.js'
+import { ScopeSchemas } from '../scope-schemas.js'
 import { readState } from '../state-queries.js'
 import { agreeing } from './agreement.js'
 import { type CheckedEndpoint, checkEndpoint, type EndpointCheck } from './check-endpoint.js'
@@ -166,8 +166,7 @@ export class PgTarget implements Target {
   readonly control: NodeControl | undefined
   private readonly scopes = new Map<string, OpenScope>()
   private readonly kept: string[] = []
-  /** Schemas whose CREATE failed in a way that may have made them. Any other that exists is not goldeneye's to use. */
-  private readonly mayExist = new Set<string>()
+  private readonly schemas = new ScopeSchemas()
   private readonly nodes: ClusterNodes
 
   constructor(
@@ -232,24 +231,14 @@ export class PgTarget implements Target {
       // Once the time of the run is over, the endpoint is not waited for.
       await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
       if (outcome && over?.aborted) break
-      outcome = await this.createSchema(scope)
+      const node = await this.nodes.homeOf(scope)
+      outcome = await this.schemas.create(scope.schema, (sql) => node.query(sql))
       if (isSuccess(outcome)) return
       if (outcome.kind === 'error') break
       // Only a new start of the server helps, and whoever calls decides how long to wait for one.
       if (outcome.kind === 'unknown' && outcome.isInvalidated) break
     }
     throw new TargetLost(this.options.name, outcome ? reasonOf(outcome) : 'no answer')
-  }
-
-  private async createSchema(scope: Scope): Promise<Outcome> {
-    const { schema } = scope
-    const node = await this.nodes.homeOf(scope)
-    const unless = this.mayExist.has(schema) ? 'IF NOT EXISTS ' : ''
-    const outcome = await node.query(`CREATE SCHEMA ${unless}${quoteIdentifier(schema)}`)
-    if (isSuccess(outcome)) this.mayExist.delete(schema)
-    // A cluster that loses its leader may answer with an error, and still commit.
-    else if (outcome.kind !== 'error' || outcome.errorClass !== 'catalog') this.mayExist.add(schema)
-    return outcome
   }
 
   async open(choice: NodeChoice, scope: Scope, driver?: Driver): Promise<PgSession> {

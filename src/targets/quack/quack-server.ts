@@ -65,6 +65,6 @@ export class QuackServer {
   }
 }
 
-function ownConnection({ schema }: Scope): string {
+export function ownConnection({ schema }: Scope): string {
   return `${schema}_own`
 }

@@ -3,7 +3,7 @@ import { isSuccess, type Outcome } from '../../model/outcome.js'
 import type { NodeChoice } from '../../model/plan.js'
 import type { StateReport, StateUnavailable } from '../../model/state.js'
 import type { Scope, Session, Target, TargetFacts } from '../../model/target.js'
-import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
+import { quoteString } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
 import { besideOthers } from '../own-names.js'
@@ -12,8 +12,9 @@ import { dropLeftovers } from '../postgres-protocol/cleanup/leftovers.js'
 import type { DuckDBWithin } from '../postgres-protocol/duckdb-within.js'
 import { reasonOf } from '../postgres-protocol/pg-node.js'
 import { quack } from '../profile/quack.js'
+import { ScopeSchemas } from '../scope-schemas.js'
 import { readState } from '../state-queries.js'
-import type { QuackServer } from './quack-server.js'
+import { ownConnection, type QuackServer } from './quack-server.js'
 import { QuackSession } from './quack-session.js'
 
 export interface QuackParts {
@@ -36,6 +37,7 @@ export class QuackTarget implements Target {
   /** What clean() could not drop, with the reason. */
   readonly leftovers: string[] = []
   private readonly scopes = new Map<string, OpenScope>()
+  private readonly schemas = new ScopeSchemas()
 
   constructor(private readonly parts: QuackParts) {}
 
@@ -52,9 +54,9 @@ export class QuackTarget implements Target {
     const { server } = this.parts
     const reason = await server.begin(scope)
     if (reason !== undefined) throw new TargetLost(this.facts.name, reason)
-    // A statement whose answer was lost is sent again, and may have been executed.
-    const create = `CREATE SCHEMA IF NOT EXISTS ${quoteIdentifier(scope.schema)}`
-    const made = await this.query(create, scope)
+    // `administer` would send the same text again where its answer is lost.
+    const send = (sql: string) => server.ask(ownConnection(scope), sql)
+    const made = await this.schemas.create(scope.schema, send)
     if (isSuccess(made)) return
     await server.client.clean(scope)
     throw new TargetLost(this.facts.name, reasonOf(made))
