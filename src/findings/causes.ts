@@ -14,6 +14,7 @@ import {
   alwaysOf,
   atSight,
   computedOf,
+  divergenceOf,
   errorsOf,
   familyOf,
   faultsOf,
@@ -68,7 +69,7 @@ export class Causes {
     const features = () => featuresOfCase(plan, only(evidence.reference.records))
     const symptoms = isNarrow
       ? [symptomOf(key), silenceOf(key)]
-      : [...symptomsOf(key), atSight(key)]
+      : [...symptomsOf(key), atSight(key), divergenceOf(key)]
     const found = this.find([key.kind, formOf(key), ...symptoms], features)
     if (found !== undefined || isNarrow) return found
     // A statement that only selects a value is as small as it can be, and says how far the cause reaches.
@@ -131,14 +132,10 @@ export class Causes {
     const { finding, key, features, needs, family, type, sent, computed, faults, write } = traits
     const { plan } = finding.case
     const isFirst = id === finding.id
-    const isPlain = write !== undefined && tellingIn(write.features).length === 0
-    // A node that misses plain writes, or any at times, differs from the others after every long case.
-    const isDiverging = key.kind === 'nodes' && (isPlain || finding.status === 'flaky')
-    if (write) this.explain(id, [write.look, isPlain && ANY_WRITE], write.needs)
     this.explain(id, [
       finding.id,
       formOf(key),
-      (isOfAnyStatement(key) || key.kind === 'invariant' || isDiverging) && symptomOf(key),
+      (isOfAnyStatement(key) || key.kind === 'invariant') && symptomOf(key),
       !key.uses?.length && alwaysOf(key),
     ])
     // A later finding of a cause may show a second fault as well.
@@ -147,7 +144,10 @@ export class Causes {
       // How a type is sent says nothing of lost rows, or of the other columns of a row.
       if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
       this.explain(id, errorsOf(key, needs))
+      if (write) this.explain(id, [write.look, write.isByCount && ANY_WRITE], write.needs)
     }
+    // A node that misses plain writes, or misses writes at random, differs from the others after every long case.
+    if (write?.isPlain || finding.status === 'flaky') this.explain(id, [divergenceOf(key)])
     // A value that is only wrong in binary or in COPY says nothing of other queries.
     const deliveries = finding.reduction?.minimal ? deliveriesIn(features) : NOTHING
     if (key.kind === 'value' && selectsValue(plan, key))
@@ -237,7 +237,11 @@ function writeOf({ write, reduction, case: { plan } }: FoundCase) {
   if (!write) return undefined
   const isMinimal = reduction?.minimal === true
   const { kind, needs, plan: upToIt } = new WriteKind(plan, write.stepIndex, isMinimal)
-  return { look: `write: ${kind}`, needs, features: featuresOfCase(upToIt) }
+  const features = featuresOfCase(upToIt)
+  const isPlain = tellingIn(features).length === 0
+  // A case that needs a table, two plain writes and a third depends on their number, and not on their text.
+  const isByCount = isPlain && isMinimal && write.stepIndex > 2
+  return { look: `write: ${kind}`, needs, features, isPlain, isByCount }
 }
 
 /** Without what a case needs to have rows, unless nothing else is there. */

@@ -80,6 +80,10 @@ export function atSight(key: DifferenceKey): Look {
   return gravityOf(key.kind) === gravityOf('value') && `at sight: ${familyOf(key)}`
 }
 
+export function divergenceOf({ kind, shows }: DifferenceKey): Look {
+  return kind === 'nodes' && `nodes differ: ${shows}`
+}
+
 /** The error of the subject, whether rows or another error would have been right, with each feature that may lead to it. */
 export function errorsOf(
   { change = '' }: DifferenceKey,

@@ -232,7 +232,7 @@ async function conclude(
   const runs = { ...counted, instead: first.instead }
   const finding = findingOf(shown, { sides, from: original.header.from, plan, runs })
   investigation.tell?.('asking whose fault it is')
-  // A large case is counted with the known flaky fault whatever the votes say, and each vote runs all of it.
+  // Each vote runs the whole case. Where that stayed large, it is counted with the known flaky fault without them.
   const isLarge = investigation.isBriefIfFlaky && !shrunk?.reduction.minimal
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =

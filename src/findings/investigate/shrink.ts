@@ -86,10 +86,13 @@ export async function shrink(
     if (runs.seen === 0) return undefined
     if (runs.seen === runs.of) small = await reduceSure(task, sides, alone)
   }
-  if (small && (isOftenEnough(small.runs, runs) || task.shouldStop())) return small
-  const often = await reduceFlaky({ ...task, runs }, sides, alone)
+  if (small && (small.runs.seen === small.runs.of || task.shouldStop())) return small
+  const flaky = () => reduceFlaky({ ...task, runs }, sides, alone)
+  if (!small) return flaky()
+  const often = await unlessCutShort(flaky)
   // A small case that seldom shows the finding helps more than the original, which is kept beside it.
-  return often?.reduction.case === task.original ? (small ?? often) : often
+  const isReduced = often?.reduction.minimal || often?.reduction.case !== task.original
+  return often?.runs.seen && isReduced ? often : small
 }
 
 function common(
@@ -121,8 +124,8 @@ async function reduceSure(
     unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
   // Each crash may cost a start of the server.
   const isOnce = isUnanswered(task.signature) || task.runs.of === 0
-  const isConfirmed = reduction.case === task.original && task.runs.last !== undefined
-  const again = isConfirmed ? task.runs : await count(isOnce ? 1 : task.runs.of)
+  const isUnreduced = reduction.case === task.original && !reduction.minimal && task.runs.last
+  const again = isUnreduced ? task.runs : await count(isOnce ? 1 : task.runs.of)
   if (!again || again.seen === again.of) {
     const shown = again?.last ?? runner.shown(reduction.case) ?? task.runs.last
     return shown && { reduction, tiers: runner.tiers, runs: task.runs, shown }

@@ -46,8 +46,9 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   const write = await unlessCutShort(() => firstWrongWrite(finding, search))
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
   const { attribution } = finding
-  if (!attribution || mismatch.mismatch !== 'state') return finding
-  return { ...finding, attribution: { ...attribution, diagnosis: RIGHT_ROWS } }
+  if (!attribution || mismatch.mismatch !== 'state' || !finding.reduction?.minimal) return finding
+  const { diagnosis = RIGHT_ROWS } = attribution
+  return { ...finding, attribution: { ...attribution, diagnosis } }
 }
 
 /** The subject may compute that query wrongly, or store what no text shows, such as the member of a UNION. */

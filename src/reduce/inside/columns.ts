@@ -83,9 +83,9 @@ function columnDropper(plan: Plan, name: string, grammar: Grammar) {
         const tree = parsed.get(index)
         return tree ? withoutColumns(step, tree, { drop, grammar }) : step
       })
-      const isHalf = (step: Step | undefined, index: number) =>
+      const changesOneOfTwoTexts = (step: Step | undefined, index: number) =>
         step?.kind === 'statement' && step !== plan.steps[index] && step.statement.postgres
-      if (steps.at(-1) === undefined || steps.some(isHalf)) return undefined
+      if (steps.at(-1) === undefined || steps.some(changesOneOfTwoTexts)) return undefined
       return { ...plan, steps: steps.flatMap((step) => step ?? []) }
     },
   }

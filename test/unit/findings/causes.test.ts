@@ -331,17 +331,20 @@ function causesOfWrites(causes: Causes, kind: DifferenceKey['kind'], ...texts: r
 }
 
 const INSERT = `${TABLE} INSERT INTO t VALUES (0);`
+const MORE = 'INSERT INTO t VALUES (0);'.repeat(2)
 
 test('a wrong write is one cause, whichever query reads its rows', () => {
   const [afterUpdate, counted, summed, deleted] = [
     `${TABLE} UPDATE t SET c = 0; INSERT INTO t VALUES (0); SELECT 0 FROM t;`,
-    `${INSERT} SELECT count() FROM t;`,
-    `${INSERT} SELECT sum(1) FROM t;`,
+    `${INSERT} ${MORE} SELECT count() FROM t;`,
+    `${INSERT} ${MORE} SELECT sum(1) FROM t;`,
     `${INSERT} DELETE FROM t; SELECT 0 FROM t;`,
   ] as const
   const of = (...texts: string[]) => causesOfWrites(new Causes(), 'value', ...texts)
   expect(of(afterUpdate, counted, summed, deleted)).toEqual([0, 0, 0, 0])
   expect(of(deleted, counted)).toEqual([0, 1])
+  const empty = "CREATE TABLE t (c VARCHAR); INSERT INTO t VALUES (''); SELECT c FROM t;"
+  expect(of(empty, deleted)).toEqual([0, 1])
 })
 
 test('nodes that differ after a plain write are not looked into again, and after a certain function they are', () => {
@@ -349,8 +352,9 @@ test('nodes that differ after a plain write are not looked into again, and after
     const causes = new Causes()
     causesOfWrites(causes, 'nodes', `${text} SELECT 0;`)
     const other = hang('MERGE INTO u USING v ON true WHEN MATCHED THEN DELETE', 'INTEGER')
-    const seen = (kind: DifferenceKey['kind']) =>
-      causes.explaining({ ...other, key: { ...other.key, kind, shows: 'shown 0' } })
+    const seen = (kind: DifferenceKey['kind'], isBaseline = false) =>
+      causes.explaining({ ...other, key: { ...other.key, kind, shows: 'shown 0' } }, isBaseline)
+    expect(seen('nodes', true)).toBeUndefined()
     return [seen('nodes'), seen('state')]
   }
   expect(explains(INSERT)).toEqual(['0', undefined])

@@ -207,6 +207,19 @@ test.each([0, 3])(
   },
 )
 
+test('a case that cannot become smaller is run again, and is minimal if it is flaky', async () => {
+  let answers = 0
+  // The first five runs find and confirm it.
+  const atFirst: Lie = (sql, outcome) => {
+    const wrong = sql === `SELECT ${A_BLOB}` ? BLOB(sql, outcome) : undefined
+    answers += Number(wrong !== undefined)
+    return answers <= 5 || answers % 3 !== 0 ? wrong : undefined
+  }
+  const result = await shrunk(`SELECT ${A_BLOB};`, sidesWith(atFirst), { confirm: 3 })
+  expect(result?.runs).toMatchObject({ seen: expect.toBeOneOf([13, 14]), of: 20 })
+  expect(result?.reduction.minimal).toBe(true)
+})
+
 test('a small case that seldom shows the finding is kept where no time is left for a better one', async () => {
   let isLate = false
   const sides = sidesWith(everyFifth(BLOB, 0))
