@@ -236,7 +236,9 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
 function writeOf({ write, reduction, case: { plan } }: FoundCase) {
   if (!write) return undefined
   const isMinimal = reduction?.minimal === true
-  const { kind, needs, plan: upToIt } = new WriteKind(plan, write.stepIndex, isMinimal)
+  const { kind, needs: all, plan: upToIt } = new WriteKind(plan, write.stepIndex, isMinimal)
+  // A case that was not reduced has its deliveries by chance.
+  const needs = new Set([...all].filter((one) => isMinimal || !one.startsWith('delivery:')))
   const features = featuresOfCase(upToIt)
   const isPlain = tellingIn(features).length === 0
   // A case that needs a table, two plain writes and a third depends on their number, and not on their text.

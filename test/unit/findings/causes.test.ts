@@ -347,6 +347,15 @@ test('a wrong write is one cause, whichever query reads its rows', () => {
   expect(of(empty, deleted)).toEqual([0, 1])
 })
 
+test('the delivery of a wrong write says nothing where its case was not reduced', () => {
+  const causes = new Causes()
+  const large = parseCase(`${INSERT} BEGIN;\n-- @delivery extended\nCOMMIT;`, 'a.sql')
+  const key = { oracle: 'state', kind: 'invariant', shows: '', types: [], skeleton: '' } as const
+  const found = { id: '7', case: large, reduction: { minimal: false }, write: { stepIndex: 3 } }
+  causes.add({ ...found, status: 'confirmed' }, key, key)
+  expect(causesOfWrites(causes, 'value', `${INSERT} BEGIN; COMMIT; SELECT c FROM t;`)).toEqual([7])
+})
+
 test('nodes that differ after a plain write are not looked into again, and after a certain function they are', () => {
   const explains = (text: string) => {
     const causes = new Causes()
