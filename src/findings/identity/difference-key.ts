@@ -148,7 +148,8 @@ const COMPUTES =
 
 /** What a difference looks like, whatever its statement, and whichever oracle has noticed it. */
 export function symptomOf({ kind, shows }: DifferenceKey): string {
-  return JSON.stringify([kind, shows])
+  // The reference has answered with rows, even where goldeneye cannot read them.
+  return JSON.stringify([kind, shows.replace('where error not-sent', 'where rows')])
 }
 
 /**

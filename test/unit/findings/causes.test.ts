@@ -150,6 +150,13 @@ test('a case that was not reduced goes with the last finding that looked alike, 
   expect(causesOf(small('max'), other)).toEqual([0, 1])
 })
 
+test("a statement that is never answered looks the same where the reference's rows cannot be read", () => {
+  const late = (right: string) =>
+    ({ kind: 'hang', shows: `unknown timeout where ${right} was right` }) as const
+  const large = [`${TABLE} SELECT c FROM t;`, late('error not-sent'), false] as const
+  expect(causesOf(["SELECT 'infinity'::TIMESTAMP_S;", late('rows')], large)).toEqual([0, 0])
+})
+
 test('a fault of COPY does not explain another statement on the same table', () => {
   const error = { kind: 'outcome' } as const
   const texts = [`${TABLE} COPY t TO STDOUT;`, `${TABLE} BEGIN; COMMIT;`]
