@@ -241,7 +241,7 @@ function writeOf({ write, reduction, case: { plan } }: FoundCase) {
   const needs = new Set([...all].filter((one) => isMinimal || !one.startsWith('delivery:')))
   const features = featuresOfCase(upToIt)
   const isPlain = tellingIn(features).length === 0
-  // A case that needs a table, two plain writes and a third depends on their number, and not on their text.
+  // Where a plain write goes wrong only after a CREATE TABLE and two more steps, the number of writes matters, and not their text.
   const isByCount = isPlain && isMinimal && write.stepIndex > 2
   return { look: `write: ${kind}`, needs, features, isPlain, isByCount }
 }

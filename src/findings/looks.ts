@@ -68,12 +68,12 @@ export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
  * wrong with `>` needs it in a CHECK, in a DELETE and in a query, and nothing else is in all of them.
  */
 export function computedOf(key: DifferenceKey, features: ReadonlySet<string>): Look {
-  const computed = [...features].filter((one) => COMPUTES.test(one))
+  const computed = [...features].filter((one) => OPERATION.test(one))
   const isOfResult = key.kind === 'type' || familyOf(key) === OF_CONTENTS
   return isOfResult && computed.length > 0 && `computed: ${computed.toSorted().join(' ')}`
 }
 
-const COMPUTES = /^(?:function:|operator:|(?:IS|IN|BETWEEN|I?LIKE|SIMILAR|GLOB)$)/
+const OPERATION = /^(?:function:|operator:|(?:IS|IN|BETWEEN|I?LIKE|SIMILAR|GLOB)$)/
 
 /** The family, for rules that hold without a reduction. What is graver than a wrong value is always looked into. */
 export function atSight(key: DifferenceKey): Look {

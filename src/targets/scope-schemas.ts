@@ -6,8 +6,8 @@ import { quoteIdentifier } from '../sql/identifiers.js'
 const TAKEN: readonly ErrorClass[] = ['catalog', 'constraint', 'transaction']
 
 /**
- * Creates the schemas of scopes on a server. An attempt may have been committed although its answer was lost, or was an error of a
- * cluster that changed its leader. Only after such an attempt is a schema used that exists.
+ * Creates the schemas of scopes on a server. A CREATE SCHEMA may have been committed although its answer was lost, or although a
+ * cluster that changed its leader answered with an error. Only the retry after such an answer accepts an existing schema.
  */
 export class ScopeSchemas {
   private readonly mayExist = new Set<string>()

@@ -148,8 +148,12 @@ const COMPUTES =
 
 /** What a difference looks like, whatever its statement, and whichever oracle has noticed it. */
 export function symptomOf({ kind, shows }: DifferenceKey): string {
-  // The reference has answered with rows, even where goldeneye cannot read them.
-  return JSON.stringify([kind, shows.replace('where error not-sent', 'where rows')])
+  return JSON.stringify([kind, withUnreadAsRows(shows)])
+}
+
+/** The reference has answered with rows, even where goldeneye cannot read them. */
+export function withUnreadAsRows(shows: string): string {
+  return shows.replace('where error not-sent', 'where rows')
 }
 
 /**

@@ -232,7 +232,7 @@ async function conclude(
   const runs = { ...counted, instead: first.instead }
   const finding = findingOf(shown, { sides, from: original.header.from, plan, runs })
   investigation.tell?.('asking whose fault it is')
-  // Each vote runs the whole case. Where that stayed large, it is counted with the known flaky fault without them.
+  // A case that stayed large goes with the known flaky fault. It gets no votes, because each would run all of it.
   const isLarge = investigation.isBriefIfFlaky && !shrunk?.reduction.minimal
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =

@@ -7,6 +7,7 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
 import { isUnreadable } from '../../values/compare/value-difference.js'
+import { withUnreadAsRows } from '../identity/difference-key.js'
 import { differencePattern } from '../identity/difference-pattern.js'
 import { messageTemplate } from '../identity/message-template.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -71,8 +72,7 @@ export function wayOf(
   const { how } = differencePattern(evidence, mismatch, types)
   // A nested value is lost or unreadable where one of its parts is, whichever that is.
   const lost = isUnreadable(how) ? 'unreadable' : how.replace(/^.* became NULL$/, 'NULL')
-  const way = lost.replace('where error not-sent', 'where rows')
-  return [mismatch.mismatch, way, ...errorsAt(evidence, mismatch)].join('\n')
+  return [mismatch.mismatch, withUnreadAsRows(lost), ...errorsAt(evidence, mismatch)].join('\n')
 }
 
 const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }

@@ -106,8 +106,8 @@ function common(
 }
 
 /**
- * Reduces a finding that shows in every run, and confirms the result on the campaign's own sides. A large case meets a flaky fault
- * every time, and its last candidate may have met it by chance.
+ * Reduces a finding that shows in every run, and confirms the result on the campaign's own sides. The result may be flaky: a large
+ * case can meet a flaky fault every time, and a small candidate can meet it by chance.
  */
 async function reduceSure(
   task: ShrinkTask,
@@ -122,7 +122,7 @@ async function reduceSure(
   const reduction = await reduceCase(task.original, runner.stillFails, common(task, options))
   const count = (times: number) =>
     unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
-  // Each crash may cost a start of the server.
+  // A crash or a hang is run only once, because each costs a restart or a time limit.
   const isOnce = isUnanswered(task.signature) || task.runs.of === 0
   const isUnreduced = reduction.case === task.original && !reduction.minimal && task.runs.last
   const again = isUnreduced ? task.runs : await count(isOnce ? 1 : task.runs.of)

@@ -52,7 +52,7 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
 }
 
 /** The subject may compute that query wrongly, or store what no text shows, such as the member of a UNION. */
-const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their checksum differs'
+const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their digest differs'
 
 /** Whether the smallest case of a write still leaves wrong rows. */
 export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {
@@ -73,7 +73,7 @@ async function firstWrongWrite(finding: Finding, search: Search) {
   const { evidence } = finding.trial
   const steps = Array.from({ length: countOf(finding) }, (_, at) => at)
   const asItIs = (at: number) => upTo(finding.case.plan, at + 1)
-  // A smallest case does not end a transaction in which it reads the wrong rows.
+  // A smallest case may read the wrong rows before its COMMIT, and the end state shows only committed ones.
   const ended = (at: number) => committed(evidence, at + 1)
   const isOpen = ended(steps.length - 1).steps.length > steps.length
   for (const planOf of isOpen ? [asItIs, ended] : [asItIs]) {
