@@ -71,16 +71,19 @@ interface Judged {
   readonly isSerializable: boolean
 }
 
+/** Times are judged as for snapshots at every level: a serial order need not be the order of time. */
 function wrongIn(all: Dependencies, times: Times, judged: Judged): WrongOrder | undefined {
-  const { isSerializable } = judged
-  const { circle, toPast } = wrongWays(all, times, { kinds: ALL, isSerializable })
-  if (!circle) return toPast && told(all, toPast, judged, whatIsMissed(all, toPast, judged))
-  // The fewer kinds of dependencies a circle needs, the graver it is.
-  for (const kinds of [OVERWRITES, OVERWRITES | READS, ALL]) {
-    const graver = wrongWays(all, times, { kinds, isSerializable: false }).circle
-    if (graver) return told(all, graver, judged, whatIsWrong(all, graver))
+  const waysOf = (kinds: number, isSerializable = false) =>
+    wrongWays(all, times, { kinds, isSerializable })
+  const { circle, toPast } = waysOf(ALL)
+  if (toPast) return told(all, toPast, judged, whatIsMissed(all, toPast, judged))
+  if (circle) {
+    // The fewer kinds of dependencies a circle needs, the graver it is.
+    const gravest = waysOf(OVERWRITES).circle ?? waysOf(OVERWRITES | READS).circle ?? circle
+    return told(all, gravest, judged, whatIsWrong(all, gravest))
   }
-  return told(all, circle, judged, 'not-serializable')
+  const skew = judged.isSerializable ? waysOf(ALL, true).circle : undefined
+  return skew && told(all, skew, judged, 'not-serializable')
 }
 
 function whatIsMissed({ kinds, values }: Dependencies, way: Way, { contents }: Judged) {

@@ -118,6 +118,15 @@ test('snapshot isolation allows write skew', () => {
   expect(judge('a( b( ax:0 bx:0 ay:0 by:0 ax+1 by+2 a) b)')).toBe('agree')
 })
 
+test('a serial order may differ from the order of time where nobody misses what was acknowledged', () => {
+  // a misses b, which misses c, which was over before a began. Neither is a stale read.
+  const others = (read: string) =>
+    `b( by:0 c( cy+1 c) a( ax:0 ${read}a) bx+2 b) d( dx:0,2 dy:0,1 d)`
+  expect(judge(others(''), SERIALIZABLE)).toBe('agree')
+  expect(judge(others('ay:0,1 '), SERIALIZABLE)).toContain('G2-item')
+  expect(judge(others('ay:0 '), SERIALIZABLE)).toContain('stale read')
+})
+
 test('a standby may show commits in another order than the leader, and lags only where it may', () => {
   const twoOrders = 'a( b( c( r( ax+1 a) by+2 b) cx:0,1 cy:0 c) rx:0 ry:0,2 r)'
   expect(judge(twoOrders)).toContain('long fork')
@@ -142,6 +151,14 @@ test('an engine that keeps its level is never flagged', () => {
   const nothing = SEEDS.map(() => undefined)
   expect(shown('snapshot', SNAPSHOT)).toEqual(nothing)
   expect(shown('serial', SERIALIZABLE)).toEqual(nothing)
+})
+
+test('snapshots that are taken for serializable show nothing but a missing serial order', () => {
+  const kinds = Array.from({ length: 300 }, (_, seed) => {
+    const events = runInMemory('snapshot', { seed, sessions: 4, commits: 20 })
+    return judgeTransactions(transactionsIn(events), SERIALIZABLE)?.mismatch ?? 'nothing'
+  })
+  expect(new Set(kinds)).toEqual(new Set(['nothing', 'state']))
 })
 
 test.each<readonly [Engine, shownAs: string, sight: Sight]>([
