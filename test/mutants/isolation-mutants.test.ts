@@ -17,14 +17,17 @@ const programs = new Map(transactions.programs?.map((one) => [one.name, one]))
 const CASES_MAX = 30
 const HEALTHY_CASES = 3
 
-async function firstKind(sides: Sides, cases = CASES_MAX): Promise<MismatchKind | undefined> {
+/** The kinds of mismatch that cases show, until one shows `wanted`. Without it, those of a few cases. */
+async function kindsUntil(sides: Sides, wanted?: MismatchKind): Promise<readonly MismatchKind[]> {
   const settings = { ...INVESTIGATION.settings, programs }
-  for (let seed = 1n; seed <= cases; seed += 1n) {
+  const kinds = new Set<MismatchKind>()
+  for (let seed = 1n; seed <= (wanted ? CASES_MAX : HEALTHY_CASES); seed += 1n) {
     const plan = planOf(transactions, contextOf(sides), seed)
     const found = mismatchOf(await tryPlan(plan, sides, [isolation], settings))
-    if (found) return found.mismatch.mismatch
+    if (found) kinds.add(found.mismatch.mismatch)
+    if (wanted && kinds.has(wanted)) break
   }
-  return undefined
+  return [...kinds]
 }
 
 describe('transactions on the lab show', () => {
@@ -39,11 +42,11 @@ describe('transactions on the lab show', () => {
     ['snapshot-of-last-commit', 'stale-read'],
     ['rollback-ignored', 'stray-commit'],
   ])('%s as %s', async (mutant, kind) => {
-    expect(await firstKind(await sides.with(mutant))).toBe(kind)
+    expect(await kindsUntil(await sides.with(mutant), kind)).toEqual([kind])
   })
 
   test('nothing without a mutant', async () => {
-    expect(await firstKind(await sides.with(undefined), HEALTHY_CASES)).toBeUndefined()
+    expect(await kindsUntil(await sides.with(undefined))).toEqual([])
   })
 })
 
@@ -54,24 +57,27 @@ onPostgres('transactions on PostgreSQL show', (start) => {
   })
   afterAll(() => server.stop())
 
-  async function on(mutant: MutantName | undefined, cases?: number) {
+  async function on(mutant: MutantName | undefined, wanted?: MismatchKind) {
     const subject = subjectByUrl(server, { profile: 'postgres', mutant })
     const opened: OpenedSides = await openBoth(subject, { reference: 'none' })
     try {
-      return await firstKind(opened.sides, cases)
+      return await kindsUntil(opened.sides, wanted)
     } finally {
       await opened.close()
     }
   }
 
-  test.each<readonly [MutantName, MismatchKind]>([
-    ['serializable-as-repeatable-read', 'state'],
-    ['repeatable-read-as-read-committed', 'lost-commit'],
-  ])('%s as %s', async (mutant, kind) => {
-    expect(await on(mutant)).toBe(kind)
+  test('serializable-as-repeatable-read as state', async () => {
+    expect(await on('serializable-as-repeatable-read', 'state')).toEqual(['state'])
+  })
+
+  // A case in which no update is lost may still show a non-repeatable read, which is as true.
+  test('repeatable-read-as-read-committed as lost-commit', async () => {
+    const kinds = await on('repeatable-read-as-read-committed', 'lost-commit')
+    expect(kinds.filter((kind) => kind !== 'state')).toEqual(['lost-commit'])
   })
 
   test('nothing without a mutant', async () => {
-    expect(await on(undefined, HEALTHY_CASES)).toBeUndefined()
+    expect(await on(undefined)).toEqual([])
   })
 })
