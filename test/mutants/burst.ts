@@ -15,16 +15,3 @@ export function burst(): Plan {
     if (plan.features.includes('burst')) return plan
   }
 }
-
-const STORMS_MAX = 30
-
-/**
- * What a storm shows. Which sessions meet, and which database a fault hits, is chance: some faults show in one storm of three. So
- * a fault gets as many as make a miss unlikely. An endpoint without one gets a single storm, which must show nothing.
- */
-export async function shownBy<T>(storm: () => Promise<T | undefined>, hasFault: boolean) {
-  let shown = await storm()
-  for (let count = 1; hasFault && shown === undefined && count < STORMS_MAX; count += 1)
-    shown = await storm()
-  return shown
-}

@@ -3,7 +3,8 @@ import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import { catalogConvergence } from '../../oracles/catalog-convergence/catalog-convergence.js'
 import { leaks } from '../../oracles/leaks/leaks.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
-import { burst, PROGRAMS, shownBy } from './burst.js'
+import { burst, PROGRAMS } from './burst.js'
+import { shownBy } from './shown-by.js'
 
 // These need a follower, or the processes of a lab that goldeneye has started for itself.
 test.each([

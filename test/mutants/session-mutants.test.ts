@@ -6,7 +6,8 @@ import { leaks } from '../../oracles/leaks/leaks.js'
 import { sessionIsolation } from '../../oracles/session-isolation/session-isolation.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
-import { burst, PROGRAMS, shownBy } from './burst.js'
+import { burst, PROGRAMS } from './burst.js'
+import { shownBy } from './shown-by.js'
 
 let sides: MutantSides
 beforeAll(async () => {

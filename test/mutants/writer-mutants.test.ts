@@ -3,7 +3,7 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { commitOrder } from '../../oracles/commit-order/commit-order.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
 import type { MutantName } from '../../src/faults/mutants.js'
-import { runWriters, type WritersRun } from './writers-run.js'
+import { foundByWriters, runWriters, type WritersRun } from './writers-run.js'
 
 /** Two commits of each writer, three where the third of a session is lost. */
 const [FEW, MORE] = [6, 9]
@@ -16,8 +16,8 @@ beforeAll(async () => {
 })
 afterAll(() => sides.close())
 
-async function run(mutant: MutantName | undefined, commits = FEW, on = sides): Promise<WritersRun> {
-  return runWriters(await on.with(mutant), { ...REQUEST, commits })
+async function run(mutant: MutantName | undefined): Promise<WritersRun> {
+  return runWriters(await sides.with(mutant), { ...REQUEST, commits: FEW })
 }
 
 function acknowledged({ counts }: WritersRun): number {
@@ -40,18 +40,16 @@ describe('what a mutant is found as', () => {
     ['snapshot-key-not-held', 'commit-order: double-commit', FEW],
     ['race-error-without-words', 'commit-protocol: error-class', FEW],
   ] as const)('%s: %s', { timeout: TIMEOUT_MS }, async (mutant, told, commits) => {
-    const { found } = await run(mutant, commits)
-    expect(found.map(({ oracle, kind }) => `${oracle}: ${kind}`)).toContain(told)
+    expect(await foundByWriters(await sides.with(mutant), { ...REQUEST, commits })).toContain(told)
   })
 
   // A single node has no follower that could be behind.
   test('older-snapshot-served: commit-order: stale-read', { timeout: TIMEOUT_MS }, async () => {
     const nodes = await MutantSides.open()
     onTestFinished(() => nodes.close())
-    const { found } = await run('older-snapshot-served', MORE, nodes)
-    expect(found.map(({ oracle, kind }) => `${oracle}: ${kind}`)).toContain(
-      'commit-order: stale-read',
-    )
+    const stale = await nodes.with('older-snapshot-served')
+    const found = await foundByWriters(stale, { ...REQUEST, commits: MORE })
+    expect(found).toContain('commit-order: stale-read')
   })
 })
 

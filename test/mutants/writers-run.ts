@@ -7,6 +7,7 @@ import { planOf } from '../../src/generate/sample.js'
 import type { Mismatch, Oracle } from '../../src/model/verdict.js'
 import { type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeWriters } from '../../workloads/ducklake-writers/ducklake-writers.js'
+import { shownBy } from './shown-by.js'
 
 const STATEMENT_TIMEOUT_MS = 60_000
 const STEPS_MAX = 80
@@ -55,6 +56,14 @@ export async function runWriters(sides: Sides, request: WritersRequest): Promise
   const plan = planOf(ducklakeWriters, context, seed)
   const trial = await tryPlan(plan, sides, oracles, settings)
   return { ...cameTo(trial), seconds: Number(clock.nowNs() - startedNs) / 1e9 }
+}
+
+/** What the first run of writers that finds anything has found, like `commit-order: lost-commit`. */
+export function foundByWriters(sides: Sides, request: WritersRequest) {
+  return shownBy(async () => {
+    const { found } = await runWriters(sides, request)
+    return found.length > 0 ? found.map(({ oracle, kind }) => `${oracle}: ${kind}`) : undefined
+  })
 }
 
 function cameTo({ verdicts, evidence }: Trial): Omit<WritersRun, 'seconds'> {

@@ -13,7 +13,7 @@ import {
   startPostgresCluster,
 } from '../../src/targets/postgres-server/cluster.js'
 import { postgres } from '../../src/targets/profile/postgres.js'
-import { runWriters } from '../mutants/writers-run.js'
+import { foundByWriters } from '../mutants/writers-run.js'
 import { lineOf, send } from './session.js'
 
 const found = findPostgres({ path: process.env.PATH })
@@ -278,7 +278,6 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
     })
     const sides = { reference: absentTarget, subject, profile }
     const request = { seed: 1n, writers: 4, commits: 12 }
-    const { found } = await runWriters(sides, { ...request, oracles: [commitOrder] })
-    expect(found.map(({ oracle, kind }) => `${oracle}: ${kind}`)).toEqual([told])
+    expect(await foundByWriters(sides, { ...request, oracles: [commitOrder] })).toEqual([told])
   })
 }
