@@ -233,6 +233,14 @@ describe('the schema of a scope', () => {
     expect(await target.sweep()).toEqual([])
   })
 
+  test('is no leftover where it was dropped and the answer was lost', async () => {
+    const { port } = await startServer()
+    const target = await openTarget(await losingAnswerTo(`DROP SCHEMA "${SCOPE.schema}"`, port))
+    await target.reset(SCOPE)
+    await target.clean(SCOPE)
+    expect([target.leftovers, await target.sweep()]).toEqual([[], []])
+  })
+
   test('is not taken over from somebody else, however often it is tried', async () => {
     const { server } = await freshSession()
     const other = await openTarget(server.port)
