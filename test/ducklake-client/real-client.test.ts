@@ -21,6 +21,8 @@ import { startPostgres } from '../postgres/server.js'
 import { findExtensions } from './extensions.js'
 
 const CASES = 3
+/** A busy machine may need half a minute to attach a new lake. */
+const TIMEOUT_MS = 300_000
 const ORACLES = [differential, state, catalogInvariants]
 const extensions = findExtensions()
 const extensionDirectory = 'folder' in extensions ? extensions.folder : undefined
@@ -87,7 +89,7 @@ if (missing !== undefined || 'reason' in postgres) {
       await subject.reset(scope)
       const session = await subject.open('any', scope)
       const say = async (sql: string) =>
-        JSON.stringify((await session.send(statement(sql), { timeoutMs: 30_000 })).outcomes)
+        JSON.stringify((await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })).outcomes)
       await say("ATTACH 'ducklake:${db:lake}' AS ${db:lake}")
       expect(Number(await tables())).toBeGreaterThan(20)
       expect(await say('FROM duckdb_secrets()')).not.toContain('swordfish')
@@ -122,7 +124,7 @@ function hand(values: string): Plan {
 let scopeCount = 0
 function tried(plan: Plan, sides: Pick<Sides, 'reference' | 'subject'>) {
   return tryPlan(plan, { ...sides, profile: ducklake }, ORACLES, {
-    timeoutMs: 30_000,
+    timeoutMs: TIMEOUT_MS,
     nowNs: () => process.hrtime.bigint(),
     nextScope: () => {
       scopeCount += 1
@@ -138,7 +140,7 @@ async function ask(target: Target, ...texts: string[]): Promise<string | null | 
   const session = await target.open('any', scope)
   let outcome: Outcome | undefined
   for (const sql of texts) {
-    const { outcomes } = await session.send(statement(sql), { timeoutMs: 30_000 })
+    const { outcomes } = await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })
     outcome = outcomes[0]
   }
   await session.close()

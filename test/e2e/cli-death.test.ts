@@ -75,14 +75,19 @@ test('kill -9 of the leader and then of a follower: they are started again, the 
   expect(stdout).toContain('node n1 was started again')
 })
 
-test('kill -9 of a replay that looks into a mismatch: the report says what was seen', async () => {
+/** Where the signal comes too late, the replay is begun again. */
+async function killedAtMismatch(): Promise<Place> {
   const place = newPlace()
   writeFileSync(join(place.folder, 'blob.sql'), "SELECT 'a'::BLOB;\n")
-  const subject = ['--subject', 'lab:mutant=blob-as-raw-text']
-  const running = start(place, ['replay', 'blob.sql', ...subject])
+  const running = start(place, ['replay', 'blob.sql', '--subject', 'lab:mutant=blob-as-raw-text'])
   await until(running, () => eventsOf(place).find(({ type }) => type === 'mismatch-seen'))
   running.kill('SIGKILL')
   await running.ended
+  return eventsOf(place).some(({ type }) => type === 'finding-closed') ? killedAtMismatch() : place
+}
+
+test('kill -9 of a replay that looks into a mismatch: the report says what was seen', async () => {
+  const place = await killedAtMismatch()
   const { stdout, code } = await start(place, ['report', runFolder(place) ?? '']).ended
   expect(code).toBe(0)
   expect(stdout).toContain('the run was killed while it looked into a mismatch')

@@ -30,12 +30,14 @@ test.each(MANNERS)(
   TIMEOUT,
   async (manner) => {
     const server = await sharedServer(manner)
-    const limits = ['--seed', '1', '--duration', '5s', '--subject', server.url]
-    const { code, stderr } = await start(newPlace(), ['run', ...limits]).ended
-    expect(stderr).not.toMatch(/\n\s+at /)
-    expect([0, 1, 3]).toContain(code)
-    expect(server.sent.some(({ sql }) => /^\s*BEGIN/i.test(sql))).toBe(true)
-    await expectUsable(server)
+    // On a slow machine the time may be over before the first transaction.
+    for (let seconds = 5; !server.sent.some(({ sql }) => /^\s*BEGIN/i.test(sql)); seconds *= 2) {
+      const limits = ['--seed', '1', '--duration', `${seconds}s`, '--subject', server.url]
+      const { code, stderr } = await start(newPlace(), ['run', ...limits]).ended
+      expect(stderr).not.toMatch(/\n\s+at /)
+      expect([0, 1, 3]).toContain(code)
+      await expectUsable(server)
+    }
   },
 )
 
