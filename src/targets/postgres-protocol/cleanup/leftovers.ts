@@ -44,7 +44,7 @@ export async function dropLeftovers(
   const query = (sql: string) => node.query(sql)
   const found = await query(leftoversQuery(profile, prefix))
   if (found.kind !== 'rows') return { dropped: [], kept: [`${prefix}: ${reasonOf(found)}`] }
-  const refusals = new Map<string, string>()
+  const tried: { readonly name: string; readonly refusal: string | undefined }[] = []
   for (const [verb, name = ''] of found.rows as readonly string[][]) {
     const quoted = quoteIdentifier(name)
     if (isRisky && verb === 'DROP SCHEMA') await dropTablesOf(name, query)
@@ -52,16 +52,17 @@ export async function dropLeftovers(
       verb === 'DETACH'
         ? await detach(node, quoted)
         : await refusalOf(node, `DROP SCHEMA ${quoted} CASCADE`)
-    if (refusal !== undefined) refusals.set(name, refusal)
+    tried.push({ name, refusal })
   }
   if (isRisky && found.rows.length > 0) await checkpoint(query)
   // Where the answer to a DROP was lost, or it was sent twice for that, the name may be gone all the same.
-  const left = refusals.size > 0 ? await query(leftoversQuery(profile, prefix)) : undefined
-  const isKept = (name: string) =>
-    refusals.has(name) && (left?.kind !== 'rows' || left.rows.some(([, one]) => one === name))
-  const names = found.rows.map(([, name]) => name ?? '')
-  const kept = names.filter(isKept).map((name) => `${name}: ${refusals.get(name)}`)
-  return { dropped: names.filter((name) => !isKept(name)), kept }
+  const refused = tried.filter(({ refusal }) => refusal !== undefined)
+  const left = refused.length > 0 ? await query(leftoversQuery(profile, prefix)) : undefined
+  const kept = refused.filter(
+    ({ name }) => left?.kind !== 'rows' || left.rows.some(([, one]) => one === name),
+  )
+  const dropped = tried.filter((one) => !kept.includes(one)).map(({ name }) => name)
+  return { dropped, kept: kept.map(({ name, refusal }) => `${name}: ${refusal}`) }
 }
 
 /** The current database cannot be detached. A killed run may have left a shared session in one of goldeneye's. */
