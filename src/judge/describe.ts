@@ -1,4 +1,4 @@
-import { partOf } from '../model/clip.js'
+import { aroundChange, clip } from '../model/clip.js'
 import { unreachable } from '../model/errors.js'
 import type { Column, DeclaredType, Outcome, Row } from '../model/outcome.js'
 import type { MismatchKind } from '../model/verdict.js'
@@ -23,9 +23,9 @@ export function describeRow(row: Row): string {
 }
 
 const CHANGE_LENGTH_MAX = 200
-/** The most characters of a cell that are shown from the place where it changes, and before it. */
 const CELL_SHOWN_MAX = 60
-const BEFORE_CHANGE = 10
+/** A column without an alias has its whole expression as its name. */
+const NAME_LENGTH_MAX = 30
 
 /** How a row became another. Of a long row, only the first cell that differs is shown, around the place where it does. */
 export function describeChange(
@@ -38,15 +38,10 @@ export function describeChange(
   const changed = [...one.keys()].filter((at) => one[at] !== other[at])
   // A cell that may differ a little is named only if no other cell differs.
   const at = changed.find((index) => !tolerant.has(index)) ?? changed[0] ?? 0
-  const [left, right] = [one[at] ?? 'NULL', other[at] ?? 'NULL']
-  let same = 0
-  while (same < left.length && left[same] === right[same]) same += 1
-  const from = Math.max(0, same - BEFORE_CHANGE)
-  const part = (cell: string) => {
-    const end = from + CELL_SHOWN_MAX
-    return `${from > 0 ? '…' : ''}${partOf(cell, from, end)}${cell.length > end ? '…' : ''}`
-  }
-  return `in column ${columns[at]?.name ?? at + 1}, ${part(left)} became ${part(right)}`
+  const change = aroundChange(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
+  const name = clip(columns[at]?.name ?? String(at + 1), NAME_LENGTH_MAX)
+  const far = change.same > CELL_SHOWN_MAX ? ` at character ${change.same + 1}` : ''
+  return `in column ${name}${far}, ${change.left} became ${change.right}`
 }
 
 export function describeOutcome(outcome: Outcome | undefined): string {

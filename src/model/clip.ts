@@ -22,3 +22,15 @@ export function clipLine(text: string, max: number): string {
 export function partOf(text: string, from: number, to: number): string {
   return text.slice(from, to).replaceAll(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '')
 }
+
+const BEFORE_CHANGE = 10
+
+/** Of two texts, at most `max` characters each from shortly before the first one that differs. `same` counts those before it. */
+export function aroundChange(left: string, right: string, max: number) {
+  let at = 0
+  while (at < left.length && left[at] === right[at]) at += 1
+  const from = Math.max(0, at - BEFORE_CHANGE)
+  const part = (text: string) =>
+    `${from > 0 ? '…' : ''}${partOf(text, from, from + max)}${text.length > from + max ? '…' : ''}`
+  return { same: Array.from(partOf(left, 0, at)).length, left: part(left), right: part(right) }
+}

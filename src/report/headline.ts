@@ -1,17 +1,23 @@
-import { clip } from '../model/clip.js'
+import { aroundChange, clip } from '../model/clip.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { pgTypeOf } from '../types/sql-types.js'
 import { isUnreadable } from '../values/compare/value-difference.js'
 import type { EventMismatch, EventOf, EventStep } from './events.js'
+import { withMessageNames } from './message-names.js'
 import { plural } from './numbers.js'
 import { visible } from './visible.js'
 
 const HEADLINE_LENGTH_MAX = 200
 const STATEMENT_LENGTH_MAX = 70
+const DEFINITION_LENGTH_MAX = 30
 const NAMES_MAX = 4
+
+/** These judge a promise and compare no answers, so their summary says what a client suffers. */
+const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation']
 
 /** What a headline is made from: the mismatch of the smallest case, its steps, and the other ways in which it showed. */
 export interface Headlined {
+  readonly oracle?: string
   readonly mismatch: EventMismatch
   readonly steps?: readonly EventStep[]
   /** The text of the statement, where nothing else is known of the case. */
@@ -26,8 +32,10 @@ export interface Headlined {
 
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
 export function headlineOf(finding: Headlined): string {
-  const { mismatch } = finding
-  const words = rowsLeft(finding) ?? WORDS[mismatch.mismatch]?.(finding) ?? mismatch.summary
+  const { mismatch, oracle = '' } = finding
+  const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
+  const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
+  const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
   const said = [driver && `${driver} is affected`, sessionsOf(finding), finding.diagnosis, words]
     .filter(Boolean)
@@ -59,7 +67,7 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
   const [, kind, name, left, right] = END_STATE.exec(mismatch.summary) ?? []
   if (kind === undefined || name === undefined) return undefined
   const line = `${kind}:${name}: `
-  const [ours, theirs] = [mismatch.reference, mismatch.subject].map((text) => {
+  const [ours = '', theirs = ''] = [mismatch.reference, mismatch.subject].map((text) => {
     const said = text.split('\n').find((one) => one.startsWith(line))
     // The digest behind the number of rows tells a reader nothing.
     return said?.slice(line.length).replace(/^(\d+) rows .*/, (_, n) => plural(Number(n), 'row'))
@@ -68,7 +76,10 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
   // Only in a smallest case is the last step known to matter.
   const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
   const isNodes = mismatch.mismatch === 'nodes'
-  const how = ours === theirs ? 'other values' : `${ours} ${isNodes ? 'and' : 'became'} ${theirs}`
+  const change = aroundChange(ours, theirs, DEFINITION_LENGTH_MAX)
+  const isShort = Math.max(ours.length, theirs.length) <= DEFINITION_LENGTH_MAX
+  const both = isShort ? [ours, theirs] : [change.left, change.right]
+  const how = ours === theirs ? 'other values' : both.join(isNodes ? ' and ' : ' became ')
   return isNodes
     ? `${left} and ${right} differ in ${what}${after}: ${how}`
     : `the subject ends with a difference in ${what}${after}: ${how}`
@@ -76,7 +87,9 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
 
 function afterStep(step: EventStep | undefined): string {
   const text = step?.text.trim().replace(OF_SESSION, '$1')
-  return text ? ` after ${clip(text, STATEMENT_LENGTH_MAX)}` : ''
+  // The difference follows, and must still fit.
+  const sent = clip(withDelivery(step), STATEMENT_LENGTH_MAX / 2)
+  return text ? ` after ${clip(text, STATEMENT_LENGTH_MAX - sent.length)}${sent}` : ''
 }
 
 /** Nearly every object of a case is in its own schema. Other schemas and databases have the name that their case gave them. */
@@ -92,7 +105,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { summary } = finding.mismatch
     // A value that is only selected says more than its statement.
     const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
-      ? withDelivery(finding)
+      ? withDelivery(stepOf(finding))
       : atStatement(finding)
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}`
@@ -106,7 +119,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
     // The statement comes last, so that a long headline loses its end and not the values.
     if (text === undefined) return `a wrong value of type ${types} (${how}): ${summary}${where}`
-    const sent = `${right} is sent as ${text}${withDelivery(finding)}`
+    const sent = `${right} is sent as ${text || 'an empty text'}${withDelivery(stepOf(finding))}`
     // Only where a client was seen to misread such a text is that claimed.
     return reads === undefined
       ? `values of type ${types} are not written as PostgreSQL or DuckDB writes them: ${sent}`
@@ -161,7 +174,7 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   type: (finding) => {
     const [said = '', types] = changesOf(finding)
-    if (said === '') return undefined
+    if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
     // The smallest case needs the function, so other columns of that type are right.
     if (finding.sighting?.uses?.length)
       return `a column of type ${listed(types)} is described as ${said}${atStatement(finding)}`
@@ -185,8 +198,6 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   state: endState,
   nodes: endState,
-  'lost-commit': ({ mismatch: { summary } }) =>
-    summary.includes('acknowledged') ? summary : `an acknowledged commit is lost: ${summary}`,
 }
 
 /** What the subject says always, and what would have been right each time. */
@@ -221,9 +232,8 @@ function during(finding: Headlined): string {
   return atStatement(finding)
 }
 
-function withDelivery(finding: Headlined): string {
-  const { delivery } = stepOf(finding) ?? {}
-  return delivery === undefined ? '' : ` with the delivery ${delivery}`
+function withDelivery(step: EventStep | undefined): string {
+  return step?.delivery === undefined ? '' : ` with the delivery ${step.delivery}`
 }
 
 function atStatement(finding: Headlined): string {
@@ -233,7 +243,9 @@ function atStatement(finding: Headlined): string {
   const before = isPlain && historyOf(finding)
   const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const shown = text || (stepOf(finding) && 'an empty statement')
-  return shown ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${withDelivery(finding)}${after}` : ''
+  return shown
+    ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${withDelivery(stepOf(finding))}${after}`
+    : ''
 }
 
 const OF_SESSION = /^-- (\w+ session \S+)$/

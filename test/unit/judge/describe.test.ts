@@ -22,8 +22,15 @@ test('of a long row, only the place is shown that changed', () => {
     ['1', '0.2', `${long}abd${long}`],
   ] as const
   const shown = describeChange(COLUMNS, change, new Map([[1, 'a float']]))
-  expect(shown).toMatch(/^in column v, …x{8}abcx+… became …x{8}abdx+…$/)
+  expect(shown).toMatch(/^in column v at character 100003, …x{8}abcx+… became …x{8}abdx+…$/)
   expect(shown.length).toBeLessThan(200)
+})
+
+test('a column that is named after a long value leaves room for the change', () => {
+  const columns = COLUMNS.map((column) => ({ ...column, name: `'${long}'` }))
+  expect(describeChange(columns, [[long], [long.slice(0, 65_536)]])).toMatch(
+    /^in column 'x{28}… at character 65537, …x{60}… became …x{10}$/,
+  )
 })
 
 test('a long cell that became NULL', () => {

@@ -27,10 +27,15 @@ test('on the page, findings with one cause lead to each other', () => {
 })
 
 test('the terminal says in words what is graver than the finding that it is counted with', () => {
+  const summary = 'an acknowledged commit is lost'
   const graverLines = (kind: string) => {
     const events = syntheticRun().map((event) =>
       event.type === 'finding-closed' && event.id === 'GE-deadbeef'
-        ? { ...event, cause: 'GE-7f3a9c21', mismatch: { ...event.mismatch, mismatch: kind } }
+        ? {
+            ...event,
+            cause: 'GE-7f3a9c21',
+            mismatch: { ...event.mismatch, mismatch: kind, summary },
+          }
         : event,
     )
     const lines = finalSummary(summarize(events), { color: false, folder: 'reports/x' })

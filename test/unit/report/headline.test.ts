@@ -84,6 +84,13 @@ test('bytes that only look like a message are not reported as that message', () 
   )
 })
 
+test('a message has the name that the code of a server gives it', () => {
+  const summary = "the endpoint broke the protocol: a message of type 'n' has no place here"
+  expect(headline({ mismatch: 'protocol', summary, subject: '(bytes 6e)' }, { text: 'END' })).toBe(
+    'drivers cannot read the answer to END: the message NoData has no place here',
+  )
+})
+
 test('a smallest case that needs two sessions says so, and one that was not reduced does not', () => {
   const sides = { reference: '', subject: '' }
   const steps = [
@@ -178,5 +185,37 @@ test('a wrong name of a column is reported with both names and its statement', (
   const names = { summary: 'column 2 has another name', reference: 'a', subject: 'a_1' }
   expect(headline({ mismatch: 'column-names', ...names }, { text: 'SELECT 0 a, 1 a' })).toBe(
     'a column has the wrong name at SELECT 0 a, 1 a: a became a_1',
+  )
+})
+
+test('the sentence of an oracle that judges a promise is not replaced by that of its kind', () => {
+  const mismatch = { mismatch: 'outcome', summary: 'nobody has won snapshot 5', subject: 'error x' }
+  const step = { text: 'COMMIT' }
+  expect(headline(mismatch, step, { oracle: 'commit-protocol' })).toBe('nobody has won snapshot 5')
+  expect(headline(mismatch, step, { oracle: 'differential' })).toBe('an error comes at COMMIT: x')
+})
+
+test('of two long definitions, the place is shown where they differ', () => {
+  const view = (join: string) =>
+    `node\nview:\${schema}.v: CREATE VIEW v AS SELECT ${'0, '.repeat(80)}0 FROM t ${join} JOIN u ON (0);`
+  const summary = 'view:${schema}.v differs between reference and node'
+  const sides = { reference: view('LEFT'), subject: view('INNER') }
+  expect(headline({ mismatch: 'state', summary, ...sides }, {})).toBe(
+    'the subject ends with a difference in the view v: … 0 FROM t LEFT JOIN u ON (0); became … 0 FROM t INNER JOIN u ON (0);',
+  )
+})
+
+test('a wrong write is named with the way in which it was sent', () => {
+  const write = { stepIndex: 0, table: 't', summary: '1 row became 2' }
+  const step = { text: 'DELETE FROM t', delivery: 'extended' }
+  expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
+    'wrong rows are left in t after DELETE FROM t with the delivery extended: 1 row became 2',
+  )
+})
+
+test('another number of columns is reported with its statement', () => {
+  const mismatch = { mismatch: 'type', summary: 'the number of columns differs' }
+  expect(headline(mismatch, { text: 'SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)' })).toBe(
+    'the number of columns differs at SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)',
   )
 })

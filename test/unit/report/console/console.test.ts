@@ -211,7 +211,7 @@ describe('the live console', () => {
     const left = screenAfter(watch(true))
     expect(left).toMatchInlineSnapshot(`
       [
-        "✗ GE-7f3a9c21  type mismatch · sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2)  typed-mutations #1817  confirmed 5/5",
+        "✗ GE-7f3a9c21  type mismatch · sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2) at SELECT sum(c0) FROM t0  typed-mutations #1817  confirmed 5/5",
         "! target died: duckdb, killed by SIGKILL while it ran SELECT 1",
         "✗ GE-00c0ffee  value mismatch · a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>  typed-mutations #2001  flaky 3/5",
         "✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows  typed-mutations #2100  confirmed 5/5",
