@@ -1,18 +1,21 @@
 import type { Outcome } from '../model/outcome.js'
 import type { StateReport, StateUnavailable } from '../model/state.js'
-import { quoteIdentifier } from '../sql/identifiers.js'
+import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import { type CatalogEntry, catalogEntries, catalogQuery, macroQuery } from './catalog-query.js'
 import { rowText, type StoredColumn } from './row-text.js'
 
 type StoredTable = CatalogEntry & { readonly columns: readonly StoredColumn[] }
 
-/** For each table its rows and the sum of their MD5. hash() does not tell 0 from -0, or 1 month from 30 days. */
-export function contentsQuery(tables: readonly StoredTable[]): string {
+/**
+ * For each table its rows and the sum of their MD5. hash() does not tell 0 from -0, or 1 month from 30 days. A row may hold the name
+ * of the scope, which is another one in each run.
+ */
+function contentsQuery(scope: string, tables: readonly StoredTable[]): string {
   return tables
     .map(
       ({ database, schema, name, columns }, i) => `
 SELECT '${i}', count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))
-FROM (SELECT ${rowText('goldeneye_row', columns)} AS text
+FROM (SELECT replace(${rowText('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
   FROM ${quoteIdentifier(database)}.${quoteIdentifier(schema)}.${quoteIdentifier(name)} AS goldeneye_row)`,
     )
     .join('\nUNION ALL')
@@ -42,7 +45,7 @@ export async function readState(
     .map((entry) => ({ ...entry, columns: stored.get(placeOf(entry)) ?? [] }))
   const entries = withoutViewColumns(all, tables)
   if (tables.length === 0) return report(node, schema, entries, [])
-  const contents = await run(contentsQuery(tables))
+  const contents = await run(contentsQuery(schema, tables))
   if (contents.kind !== 'rows') return unavailable(node, 'the tables could not be read', contents)
   const rows = contents.rows.map(([index, count, digest]) => ({
     ...(tables[Number(index)] as CatalogEntry),
@@ -92,7 +95,7 @@ function objectKey(scope: string, { kind, database, schema, name }: CatalogEntry
     : schema === scope
       ? '${schema}'
       : schema
-  const object = kind === 'database' || kind === 'schema' ? '' : name
+  const object = kind === 'database' || kind === 'schema' ? '' : name.replaceAll(scope, '${schema}')
   return `${kind}:${[db, inSchema, object].filter((part) => part !== '').join('.')}`
 }
 

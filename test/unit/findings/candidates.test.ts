@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+import { state } from '../../../oracles/state/state.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { signatureOf } from '../../../src/findings/identity/signature.js'
+import { candidateRunner } from '../../../src/findings/investigate/candidates.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { execute, judged, mismatchOf } from '../../../src/trial/trial.js'
+import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+
+const duckdbs = twoDuckDBs('candidates')
+const { settings } = duckdbs
+const oracles = [state]
+
+const sidesOf = () => ({ reference: duckdbs.reference, subject: duckdbs.honest, profile: duckdb })
+
+/** The end states of two texts, one on each side and each in a scope of its own. */
+async function apart(ours: string, theirs: string) {
+  const sides = sidesOf()
+  const { plan } = parseCase(ours, 'a.sql')
+  const side = () => ({ scope: settings.nextScope(), settings, oracles, profile: undefined })
+  const reference = await execute(plan, sides.reference, side())
+  const subject = await execute(parseCase(theirs, 'a.sql').plan, sides.subject, side())
+  return judged({ plan, reference, subject }, sides, oracles)
+}
+
+test('a table that is named after its scope is the same table in another scope', async () => {
+  const text = 'CREATE TABLE "${schema:lake}" (c BIGINT);'
+  expect(mismatchOf(await apart(text, text))).toBeUndefined()
+})
+
+test('a candidate that stores the name of its scope shows nothing on two healthy sides', async () => {
+  const trial = await apart('CREATE TABLE t AS SELECT 0;', 'CREATE TABLE t AS SELECT 0 LIMIT 0;')
+  const found = mismatchOf(trial)
+  if (!found) throw new Error('the end states do not differ')
+  const signature = signatureOf({ ...found, trial }, duckdb)
+  const original = parseCase("CREATE TABLE t AS SELECT '${schema}' AS c;", 'a.sql')
+  const options = { original, signature, oracles, settings, attempts: () => 3 }
+  expect(await candidateRunner([sidesOf()], options).stillFails(original, 0)).toEqual({
+    fails: false,
+    instead: 'both sides agree',
+  })
+})
