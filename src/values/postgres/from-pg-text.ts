@@ -3,7 +3,7 @@ import { isTextual } from '../../types/opaque-types.js'
 import { isQuoted, listText, rawText } from '../canonical.js'
 import { CANONICAL_FOLD, foldNested, type NestedSyntax } from '../canonical-tree.js'
 import { nestedText } from '../duckdb/duckdb-text.js'
-import { withoutEscapes } from '../text/text-scanner.js'
+import { bareUpTo, withoutEscapes } from '../text/text-scanner.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
 import { decimalReader, readDuckBlob, scalarReader, type TextReader } from './scalar-readers.js'
 
@@ -106,7 +106,7 @@ function readInside(text: string, type: DuckType): string | undefined {
 /** `[1, NULL]`, `{'a': 1, 'b': x}`, `{k=v}` for a map. DuckDB quotes ambiguous scalars. */
 const DUCKDB: NestedSyntax = {
   null: /NULL(?=[,\])}=]|$)/y,
-  bare: /[^,[\](){}:='"]+/y,
+  bare: bareUpTo(/[,[\](){}:='"]/),
   quote: "'",
   unquoted: (quoted) => withoutEscapes(quoted.slice(1, -1)),
   arrow: '=',

@@ -1,4 +1,4 @@
-import { closingQuote, withoutEscapes } from '../text/text-scanner.js'
+import { bareUpTo, closingQuote, withoutEscapes } from '../text/text-scanner.js'
 
 /** An element of a PostgreSQL array: NULL, a text, or an inner array. */
 export type ArrayElement = string | null | readonly ArrayElement[]
@@ -57,7 +57,7 @@ function readElements(reader: Reader): ArrayElement[] | undefined {
   }
 }
 
-const BARE = /[^,{}"\\]+/y
+const BARE = bareUpTo(/[,{}"\\]/)
 
 function readElement(reader: Reader): ArrayElement | undefined {
   const { text, at } = reader

@@ -44,3 +44,14 @@ export function closingQuote(text: string, at: number, quote: '"' | "'"): number
 export function withoutEscapes(inside: string): string {
   return inside.includes('\\') ? inside.replace(/\\(.)/gs, '$1') : inside
 }
+
+/**
+ * Reads a value without quotes, up to one of the characters of the class `ends`. A placeholder belongs to the value: the server has
+ * sent a name that needs no quotes, and the braces came in when that was replaced.
+ */
+export function bareUpTo(ends: RegExp): RegExp {
+  const plain = `[^${ends.source.slice(1)}`
+  return new RegExp(`${plain}+(?:${REST_OF_PLACEHOLDER.source}${plain}*)*`, 'y')
+}
+
+const REST_OF_PLACEHOLDER = /(?<=\$)\{(?:schema|db|dir|secret)(?::\w+)?\}/

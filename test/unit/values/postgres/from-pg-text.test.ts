@@ -7,6 +7,8 @@ test.each([
   ['BOOLEAN', 't', 'true'],
   ['BOOLEAN', 'false', 'false'],
   ['BIGINT', '-007', '-7'],
+  ['VARCHAR[]', '{${schema},${db:x}.t}', '["${schema}", "${db:x}.t"]'],
+  ['STRUCT(k VARCHAR)', "{'k': ${schema:x}}", '{"k": "${schema:x}"}'],
   ['DECIMAL(18,2)', '1.5', '1.50'],
   ['DECIMAL(18,2)', '-.50', '-0.50'],
   ['DOUBLE', 'Infinity', 'inf'],
@@ -143,4 +145,8 @@ test.each([
   ['BLOB', '\\xabc'],
 ])('%s: %j is no value of it either', (type, text) => {
   expect(textReader(parseDuckType(type))(text)).toBeUndefined()
+})
+
+test('braces without quotes belong to an element only in a placeholder', () => {
+  expect(textReader(parseDuckType('VARCHAR[]'))('{${price}}')).toBeUndefined()
 })
