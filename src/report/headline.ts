@@ -194,7 +194,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (summary.includes("type '2' has no place"))
       return 'after an error in a prepared statement, the endpoint goes on answering, and drivers lose track'
     const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
-    return `drivers cannot read the answer to ${asked}: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
+    return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
   },
   state: endState,
   nodes: endState,

@@ -80,14 +80,14 @@ test('bytes that only look like a message are not reported as that message', () 
   const summary = "the endpoint broke the protocol: a message of type '2' cannot have the length 9"
   const mismatch = { mismatch: 'protocol', summary, subject: '(bytes 32)' }
   expect(headline(mismatch, { text: "SELECT '-inf'::DATE", delivery: 'extended' })).toBe(
-    "drivers cannot read the answer to SELECT '-inf'::DATE with the delivery extended: a message of type '2' cannot have the length 9",
+    "the answer to SELECT '-inf'::DATE with the delivery extended breaks the protocol: a message of type '2' cannot have the length 9",
   )
 })
 
 test('a message has the name that the code of a server gives it', () => {
   const summary = "the endpoint broke the protocol: a message of type 'n' has no place here"
   expect(headline({ mismatch: 'protocol', summary, subject: '(bytes 6e)' }, { text: 'END' })).toBe(
-    'drivers cannot read the answer to END: the message NoData has no place here',
+    'the answer to END breaks the protocol: the message NoData has no place here',
   )
 })
 
