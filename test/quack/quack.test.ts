@@ -88,7 +88,6 @@ if (program.kind === 'missing' || 'missing' in extensions) {
 
     test('a run compares both protocols of DuckDB, and shows the token nowhere', async () => {
       const place = newPlace()
-      // Random queries can end this server, which is the extension's own fault.
       const args = ['run', 'typed-mutations', '--subject', server.address, '--cases', '2']
       const env = { GOLDENEYE_QUACK_TOKEN: TOKEN, GOLDENEYE_EXTENSION_DIR: extensions.folder }
       const { code, stdout, stderr } = await goldeneye(place, [...args, '--seed', '1'], env)

@@ -9,6 +9,8 @@ const connection = await instance.connect()
 for (const file of JSON.parse(process.env.FILES)) await connection.run("LOAD '" + file + "'")
 await connection.run("CALL quack_serve('" + process.env.ADDRESS + "', token => '" + process.env.TOKEN + "')")
 console.log('ready')
+// Without a reference the database would be collected after some seconds, and its server would stop.
+globalThis.kept = [instance, connection]
 process.stdin.resume().on('end', () => process.exit())`
 
 /** A real DuckDB server on this machine. */
