@@ -189,3 +189,10 @@ test('one SQLSTATE for a missing table and a violated key is a mismatch, for two
       'one SQLSTATE stands for errors of different classes: P0001 for catalog and constraint',
   })
 })
+
+test('a file that only the reference could write may be missing for any later statement', () => {
+  const after = (copy: string) =>
+    judgeTable([copy, DONE, failed('0A000')], ["FROM 't*.csv'", integers('1'), failed('58030')])
+  expect(after("COPY t TO 't.csv'").steps).toEqual([0])
+  expect(after("COPY t FROM 't.csv'").steps).toEqual([0, 1])
+})
