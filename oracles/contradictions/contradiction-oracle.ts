@@ -104,7 +104,8 @@ export function queryOf(
   const { session, statement: sent } = step
   const [only, ...others] = splitStatements(sent.sql)
   if (!only || others.length > 0 || statementKind(only.text) !== 'SELECT') return undefined
-  if (volatileCall(only.text) !== undefined) return undefined
+  // Both sides draw the same number from a sequence, but to ask again draws the next one.
+  if (volatileCall(only.text) !== undefined || /\bnextval\b/i.test(only.text)) return undefined
   const { rows, columns = [] } = sent.compare ?? {}
   const isDetermined = rows !== 'none' && columns.length === 0
   return { session, query: { sql: only.text, parts: queryParts(only.text), isDetermined } }

@@ -13,8 +13,10 @@ const duckdbs = twoDuckDBs('settings')
 /** Only the optimizer leaves out the cast, which fails. */
 const UNUSED = "SELECT count(*) FROM (SELECT CAST('x' || a AS INTEGER) AS c FROM t)"
 
-async function judged(subject: Target) {
-  const { plan } = parseCase(`CREATE TABLE t AS SELECT 1 AS a;\n${UNUSED};\n${UNUSED};`, 'a.sql')
+const TWICE = `CREATE TABLE t AS SELECT 1 AS a;\n${UNUSED};\n${UNUSED};`
+
+async function judged(subject: Target, text = TWICE) {
+  const { plan } = parseCase(text, 'a.sql')
   const sides = { reference: absentTarget, subject, profile: duckdb }
   const { evidence, verdicts } = await tryPlan(plan, sides, [settings], duckdbs.settings)
   return { history: evidence.subject, verdict: verdicts[0]?.verdict }
@@ -35,4 +37,10 @@ test('of the errors under other settings, an internal one is a contradiction', a
   expect(verdict).toMatchObject({
     summary: 'a query ends with an internal error under other settings (optimizers)',
   })
+})
+
+test('a query that draws from a sequence is not asked again', async () => {
+  const { history } = await judged(duckdbs.honest, "CREATE SEQUENCE s;\nSELECT nextval('s');")
+  expect(history.records.map(({ outcomes }) => outcomes[0]?.kind)).toEqual(['done', 'rows'])
+  expect(history.checks).toBeUndefined()
 })
