@@ -14,7 +14,6 @@ import type { ClientGroup } from '../model/client.js'
 import { TargetLost } from '../model/errors.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
-import { QUESTIONS } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
 import { skeleton } from '../sql/skeleton.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
@@ -35,7 +34,7 @@ import { type SupportedTrial, SupportedTrials } from './refusals/supported-trial
 import {
   type Budget,
   caseKey,
-  isInShare,
+  numberedQuestions,
   Schedule,
   type ScheduledCase,
   type Shard,
@@ -54,7 +53,7 @@ export interface CampaignSettings extends Investigation {
   readonly shard?: Shard
   /** What an earlier process of the same run has done. */
   readonly before?: RunSoFar
-  /** Small cases that run before the workloads: where an endpoint is not known yet, most of its faults show there. */
+  /** Small cases that run before the workloads, because most faults of a server show there. */
   readonly questions?: readonly Plan[]
   /** Accepted differences, which are no findings. Without this, every difference is one. */
   readonly known?: KnownDifferences
@@ -213,10 +212,8 @@ class Campaign {
   private async askQuestions(): Promise<void> {
     const { questions = [], nowMs, seed } = this.options
     const endMs = this.startedMs + QUESTIONS_SHARE * this.durationMs
-    for (const [index, plan] of questions.entries()) {
+    for (const { id, plan } of numberedQuestions(questions, seed, this.share)) {
       if (nowMs() > endMs || this.reasonToStop()) return
-      const id = { workload: QUESTIONS, seed: seed.toString(), index }
-      if (!isInShare(this.share, id)) continue
       await this.runCase({ id, ...this.known.withoutKnownReads(plan) }, this.questionTrials)
     }
   }

@@ -1,5 +1,6 @@
-import type { CaseId } from '../model/plan.js'
+import type { CaseId, Plan } from '../model/plan.js'
 import type { Workload } from '../model/workload.js'
+import { QUESTIONS } from '../report/case-tables.js'
 
 /** The limits of a campaign. It ends at the first one that is reached; `cases` or `durationMs` must be set. */
 export interface Budget {
@@ -31,12 +32,19 @@ export function caseKey({ workload, index }: Pick<CaseId, 'workload' | 'index'>)
 }
 
 /** `place`: of the workload among all. With it, each workload goes round the shards, and none has only slow ones. */
-export function isInShare(
+function isInShare(
   { shard: { part, of } = { part: 1, of: 1 }, finished }: Share,
   id: Pick<CaseId, 'workload' | 'index'>,
   place = 0,
 ): boolean {
   return (id.index + place + 1 - part) % of === 0 && !finished?.has(caseKey(id))
+}
+
+/** The small questions that this process asks, each as a case. */
+export function numberedQuestions(questions: readonly Plan[], seed: bigint, share: Share) {
+  return questions
+    .map((plan, index) => ({ id: { workload: QUESTIONS, seed: seed.toString(), index }, plan }))
+    .filter(({ id }) => isInShare(share, id))
 }
 
 /**

@@ -17,18 +17,25 @@ const VALUES_OF_TYPE = 3
 
 const SESSION = 'a'
 
-/** The smallest questions, as plans, what matters most first. An endpoint that is not known yet shows most faults in them. */
-export function questionPlans(has: (capability: Capability) => boolean): readonly Plan[] {
+/**
+ * The smallest questions, as plans, what matters most first. Most faults of a server show in them. Some changes are meant to fail,
+ * and only a reference knows which, so without one the questions only read.
+ */
+export function questionPlans(
+  has: (capability: Capability) => boolean,
+  hasReference = true,
+): readonly Plan[] {
   if (!has('duckdb-types')) return []
   const reads = [
     ...together(typeQuestions()),
     ...together(asked(CLAUSES).map(({ sql }) => statement(sql))),
   ]
-  if (!has('schemas')) return [planOf(WAYS), ...reads]
+  if (!has('schemas') || !hasReference) return [planOf(WAYS), ...reads]
   return [
     planOf(WAYS),
     ...TRANSACTIONS.map((texts) => planOf(texts.map((sql) => statement(sql)))),
-    planOf([...COPY_IN]),
+    planOf(COPY_IN),
+    planOf(PREPARED),
     ...reads,
     ...[SESSIONS, CHANGES, DEFINITIONS].flatMap(asked).map(planOfExample),
   ]
@@ -49,10 +56,13 @@ const WAYS: readonly Statement[] = [
     params: [{ type: 'INTEGER', text: '41' }],
   }),
   statement('SELECT i FROM range(5) AS r(i)', { delivery: 'extended', wire: { fetchRows: 2 } }),
+  statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),
+  statement("SELECT repeat('a', 1100000) AS v"),
   statement('SELECT * FROM no_such_table'),
   statement("SELECT CAST('duck' AS INTEGER)"),
   statement('SELEC 1'),
   statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
+  statement('SELECT 1; SELECT * FROM no_such_table; SELECT 2', { delivery: 'pipeline' }),
   statement('SELECT 4'),
 ]
 
@@ -72,6 +82,16 @@ const COPY_IN: readonly Statement[] = [
   statement(TABLE),
   statement('COPY t FROM STDIN', { copyData: { text: '7\tx\n8\t\\N\n' } }),
   statement(ROWS),
+]
+
+const ALL_COLUMNS = statement('SELECT * FROM t', { delivery: 'prepared' })
+
+const PREPARED: readonly Statement[] = [
+  statement(TABLE),
+  statement('INSERT INTO t (i) VALUES (1) RETURNING i', { delivery: 'prepared' }),
+  ALL_COLUMNS,
+  statement('ALTER TABLE t ADD COLUMN d DATE'),
+  ALL_COLUMNS,
 ]
 
 function typeQuestions(): readonly Statement[] {

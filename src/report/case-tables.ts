@@ -10,7 +10,7 @@ export type OracleSummary = CaseTables['oracles'][number]
 
 export type WorkloadSummary = CaseTables['workloads'][number]
 
-/** The workload name of the small questions with which a run on an unknown endpoint begins. */
+/** The workload name of the small questions with which a run of all workloads begins. */
 export const QUESTIONS = 'questions'
 
 export type CaseTables = Readonly<ReturnType<typeof caseTables>>

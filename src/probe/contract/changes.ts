@@ -4,6 +4,7 @@ const KEYED = [
   'CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR)',
   "INSERT INTO t VALUES (1, 'a'), (2, 'b')",
 ]
+const WITH_DEFAULT = 'CREATE TABLE t (i INTEGER DEFAULT 42, v VARCHAR)'
 const NEWS = [...T, "CREATE TABLE news AS SELECT * FROM (VALUES (2, 'B'), (4, 'D')) AS r(i, v)"]
 
 export const CHANGES: FeatureExamples = {
@@ -12,15 +13,19 @@ export const CHANGES: FeatureExamples = {
     'INSERT ... SELECT': 'INSERT INTO t SELECT i + 3, v FROM t',
     'INSERT ... BY NAME': "INSERT INTO t BY NAME SELECT 'd' AS v, 4 AS i",
     'INSERT ... RETURNING': "INSERT INTO t VALUES (4, 'd') RETURNING *",
-    UPDATE: "UPDATE t SET v = 'x' WHERE i > 1",
-    'UPDATE ... RETURNING': "UPDATE t SET v = 'x' WHERE i > 1 RETURNING i, v",
+    UPDATE: "UPDATE t SET i = i + 2, v = 'x' WHERE i > 1",
+    'UPDATE ... RETURNING': 'UPDATE t SET i = i + 2 WHERE i > 1 RETURNING i, v',
     DELETE: 'DELETE FROM t WHERE i > 1',
     'DELETE ... RETURNING': 'DELETE FROM t WHERE i > 1 RETURNING *',
     TRUNCATE: 'TRUNCATE t',
     'WITH ... INSERT': "WITH n AS (SELECT 4 AS i, 'd' AS v) INSERT INTO t SELECT * FROM n",
   }),
-  ...onTable(['CREATE TABLE t (i INTEGER DEFAULT 42, v VARCHAR)'], {
+  ...onTable([WITH_DEFAULT], {
     'INSERT ... DEFAULT VALUES': 'INSERT INTO t DEFAULT VALUES',
+    'INSERT ... VALUES (DEFAULT)': "INSERT INTO t VALUES (DEFAULT, 'a')",
+  }),
+  ...onTable([WITH_DEFAULT, "INSERT INTO t VALUES (1, 'a')"], {
+    'UPDATE to DEFAULT': 'UPDATE t SET i = DEFAULT',
   }),
   ...onTable(KEYED, {
     'INSERT OR REPLACE': "INSERT OR REPLACE INTO t VALUES (2, 'B'), (3, 'c')",
@@ -32,12 +37,17 @@ export const CHANGES: FeatureExamples = {
   }),
   ...onTable(NEWS, {
     'UPDATE ... FROM': 'UPDATE t SET v = news.v FROM news WHERE news.i = t.i',
-    'DELETE ... USING': 'DELETE FROM t USING news WHERE news.i = t.i',
+    'DELETE ... USING': "DELETE FROM t USING news WHERE news.v = 'B' AND news.i = t.i",
     'MERGE INTO':
       'MERGE INTO t USING news ON t.i = news.i WHEN MATCHED THEN UPDATE SET v = news.v WHEN NOT MATCHED THEN INSERT VALUES (news.i, news.v)',
     'MERGE INTO ... DELETE': 'MERGE INTO t USING news ON t.i = news.i WHEN MATCHED THEN DELETE',
+    'MERGE INTO ... WHEN MATCHED AND':
+      "MERGE INTO t USING news ON t.i <= news.i AND news.i = 2 WHEN MATCHED AND t.i = 1 THEN UPDATE SET v = 'x' WHEN MATCHED AND t.i > 0 THEN DELETE",
     'MERGE INTO ... USING (column)': 'MERGE INTO t USING news USING (i) WHEN MATCHED THEN UPDATE',
   }),
+}
+
+export const FILES: FeatureExamples = {
   ...onTable(
     T,
     { 'COPY ... TO a CSV file': "COPY t TO 't.csv' (HEADER)" },

@@ -7,7 +7,10 @@ const SALES =
 const U = "(VALUES (2, 'x'), (3, 'y')) AS u(i, w)"
 const QUARTERS = '(VALUES (1, 10, 20), (2, 30, 40)) AS q(id, q1, q2)'
 
-/** Examples of query clauses. They only read the values that they contain. */
+/**
+ * Examples of query clauses. They only read the values that they contain. Each has rows for which the clause gives another answer
+ * than its nearest relative, such as EXCEPT and EXCEPT ALL: a server that translates SQL may take one for the other.
+ */
 export const CLAUSES: FeatureExamples = texts({
   // rows and their order
   'SELECT without FROM': "SELECT 42 AS i, 'duck' AS v",
@@ -82,11 +85,12 @@ export const CLAUSES: FeatureExamples = texts({
   // joins and subqueries
   'INNER JOIN': `SELECT v, w FROM ${T} JOIN ${U} ON t.i = u.i`,
   'LEFT JOIN': `SELECT v, w FROM ${T} LEFT JOIN ${U} ON t.i = u.i`,
+  'RIGHT JOIN': `SELECT v, w FROM ${T} RIGHT JOIN ${U} ON t.i = u.i`,
   'FULL JOIN': `SELECT v, w FROM ${T} FULL JOIN ${U} ON t.i = u.i`,
   'CROSS JOIN': `SELECT v, w FROM ${T} CROSS JOIN ${U}`,
   'NATURAL JOIN': `SELECT * FROM ${T} NATURAL JOIN ${U}`,
   'JOIN ... USING': `SELECT * FROM ${T} JOIN ${U} USING (i)`,
-  'SEMI JOIN': `SELECT v FROM ${T} SEMI JOIN ${U} USING (i)`,
+  'SEMI JOIN': `SELECT w FROM ${U} SEMI JOIN ${T} USING (i)`,
   'ANTI JOIN': `SELECT v FROM ${T} ANTI JOIN ${U} USING (i)`,
   'ASOF JOIN': `SELECT v, w FROM ${T} ASOF JOIN ${U} ON t.i >= u.i`,
   'POSITIONAL JOIN': `SELECT v, w FROM ${T} POSITIONAL JOIN ${U}`,
@@ -100,10 +104,10 @@ export const CLAUSES: FeatureExamples = texts({
   UNION: 'SELECT 1 AS i UNION SELECT 1 UNION SELECT 2',
   'UNION ALL': 'SELECT 1 AS i UNION ALL SELECT 1',
   'UNION BY NAME': "SELECT 1 AS i, 'a' AS v UNION BY NAME SELECT 'b' AS v",
-  INTERSECT: 'SELECT * FROM (VALUES (1), (2)) AS t(i) INTERSECT SELECT 2',
+  INTERSECT: 'SELECT * FROM (VALUES (1), (2), (2)) AS t(i) INTERSECT VALUES (2), (2)',
   'INTERSECT ALL':
     'SELECT * FROM (VALUES (2), (2), (2)) AS t(i) INTERSECT ALL SELECT * FROM (VALUES (2), (2)) AS u(i)',
-  EXCEPT: 'SELECT * FROM (VALUES (1), (2)) AS t(i) EXCEPT SELECT 2',
+  EXCEPT: 'SELECT * FROM (VALUES (1), (1), (2)) AS t(i) EXCEPT SELECT 2',
   'EXCEPT ALL': 'SELECT * FROM (VALUES (2), (2)) AS t(i) EXCEPT ALL SELECT 2',
   WITH: 'WITH a AS (SELECT 41 AS i), b AS (SELECT i + 1 AS i FROM a) SELECT * FROM b',
   'WITH ... AS MATERIALIZED': 'WITH a AS MATERIALIZED (SELECT 42 AS i) SELECT * FROM a',
@@ -119,7 +123,10 @@ export const CLAUSES: FeatureExamples = texts({
   TRY: "SELECT TRY(CAST('duck' AS INTEGER)) AS v",
   'division of integers': 'SELECT 7 / 2 AS v, 7 // 2 AS w',
   'IS DISTINCT FROM': 'SELECT 1 IS DISTINCT FROM NULL AS v, NULL IS DISTINCT FROM NULL AS w',
-  BETWEEN: 'SELECT 2 BETWEEN 1 AND 3 AS v',
+  'NOT of NULL': `SELECT v FROM ${GAPS} WHERE NOT (i = 1)`,
+  BETWEEN: 'SELECT 1 BETWEEN 1 AND 3 AS v, 3 BETWEEN 1 AND 3 AS w, 4 BETWEEN 1 AND 3 AS x',
+  LIKE: "SELECT 'Duck' LIKE 'D_c%' AS v, 'Duck' LIKE 'd%' AS w",
+  'LIKE ... ESCAPE': "SELECT 'a_' LIKE 'a!_' ESCAPE '!' AS v, 'ab' LIKE 'a!_' ESCAPE '!' AS w",
   ILIKE: "SELECT 'Duck' ILIKE 'd%' AS v",
   'SIMILAR TO': "SELECT 'duck' SIMILAR TO 'd.*k' AS v",
   GLOB: "SELECT 'duck' GLOB 'd*' AS v",

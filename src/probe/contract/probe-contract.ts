@@ -6,7 +6,7 @@ import type { Profile } from '../../model/profile.js'
 import type { Scope, Target } from '../../model/target.js'
 import { behaviourOf, type ContractSubject } from './behaviour.js'
 import { catalogFeatures, type FunctionCalls, type QueryReference } from './catalog.js'
-import { CHANGES } from './changes.js'
+import { CHANGES, FILES } from './changes.js'
 import { CLAUSES } from './clauses.js'
 import { DEFINITIONS } from './definitions.js'
 import { type Feature, type FeatureExamples, type FeatureKind, scriptOf } from './feature.js'
@@ -16,7 +16,7 @@ import { SESSIONS } from './sessions.js'
 
 /** The features that are not listed in any of DuckDB's catalogs. */
 export const HAND_WRITTEN: readonly Feature[] = [
-  ...featuresOf('statement', { ...DEFINITIONS, ...CHANGES, ...SESSIONS }),
+  ...featuresOf('statement', { ...DEFINITIONS, ...CHANGES, ...FILES, ...SESSIONS }),
   ...featuresOf('clause', CLAUSES),
 ]
 

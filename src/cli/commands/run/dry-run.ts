@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { weighing } from '../../../campaign/guidance/weights.js'
 import { supportsOf } from '../../../campaign/requirements.js'
-import { Schedule, type ScheduledCase } from '../../../campaign/schedule.js'
+import { numberedQuestions, Schedule } from '../../../campaign/schedule.js'
 import { printCase } from '../../../cases/case-file.js'
 import { flagOr, flagWords, targetFlags } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
@@ -11,13 +11,12 @@ import { knownHere } from '../../../findings/accepted/known-events.js'
 import { planOf } from '../../../generate/sample.js'
 import { caseSeed } from '../../../generate/seed.js'
 import { clip } from '../../../model/clip.js'
-import { type Plan, type Step, statementsOf } from '../../../model/plan.js'
+import { type CaseId, type Plan, type Step, statementsOf } from '../../../model/plan.js'
 import { shellWord } from '../../../model/shell-word.js'
 import type { Statement } from '../../../model/statement.js'
 import type { Scope } from '../../../model/target.js'
 import type { Oracle } from '../../../model/verdict.js'
 import { withoutCapabilities } from '../../../model/without-capability.js'
-import type { WorkloadContext } from '../../../model/workload.js'
 import { plural } from '../../../report/numbers.js'
 import type { StatementReader } from '../../../sql/names/statement-facts.js'
 import { splitStatements } from '../../../sql/split.js'
@@ -44,11 +43,12 @@ import { nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, today } from '../known/known-folder.js'
 import { STEPS_MAX } from './run.js'
-import { runRequest } from './run-request.js'
+import { questionsOf, runRequest } from './run-request.js'
 
 /** `goldeneye run --dry-run`: prints what a run with the same flags would send to the subject. Opens nothing. */
 export async function dryRun(asked: GivenFlags): Promise<number> {
-  const { flags, config, specs, search, workloads, oracles, guidance } = runRequest(asked)
+  const request = runRequest(asked)
+  const { flags, config, specs, search, workloads, oracles, guidance } = request
   const subject = unopenedSubject(specs.subject)
   const supports = supportsOf(subject.profile)
   const { able, unable } = supports.divide(workloads)
@@ -71,14 +71,18 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   await sending.rules.functions?.learnFrom(undefined, sending.reader)
   const counted = new Counted()
   const tickets = new Schedule(able, search.seed, cases, search).take(cases)
-  for (const ticket of tickets) {
-    const shown = showCase(ticket, { context, known, sending, seed: search.seed })
-    counted.add(shown.plan)
-    printLine(readable(shown.text))
+  const show = (id: CaseId, drawn: Plan) => {
+    const { plan, text } = shownCase(id, known.withoutKnownReads(drawn), sending)
+    counted.add(plan)
+    printLine(readable(text))
   }
+  const questions = numberedQuestions(questionsOf(request, subject.profile), search.seed, search)
+  for (const { id, plan } of questions) show(id, plan)
+  for (const { workload, id } of tickets)
+    show(id, planOf(workload, context, caseSeed(search.seed, workload.name, id.index)))
   for (const { name, missing } of unable)
     printLine(`-- ${name} is left out: ${withoutCapabilities(missing)}`)
-  printLine(counted.text(tickets.length))
+  printLine(counted.text(tickets.length, questions.length))
   printLine(sending.rules.isOff ? UNPROTECTED : CONTAINED)
   if (subject.isAssumed) printLine(ASSUMED)
   const { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard } = flags
@@ -122,16 +126,11 @@ function knownOf(
   return knownHere({ ...read, place, today: today() }).differences
 }
 
-interface Showing {
-  readonly context: WorkloadContext
-  readonly known: KnownDifferences
-  readonly sending: SentTextRules
-  readonly seed: bigint
-}
-
-function showCase({ workload, id }: ScheduledCase, { context, known, sending, seed }: Showing) {
-  const drawn = planOf(workload, context, caseSeed(seed, workload.name, id.index))
-  const { plan, notSent } = known.withoutKnownReads(drawn)
+function shownCase(
+  id: CaseId,
+  { plan, notSent }: ReturnType<KnownDifferences['withoutKnownReads']>,
+  sending: SentTextRules,
+) {
   const sent = asSent(plan, nextScope(), sending)
   const text = [
     printCase({ header: { from: id }, plan: sent.plan }),
@@ -157,12 +156,13 @@ class Counted {
     }
   }
 
-  text(cases: number): string {
+  text(cases: number, questions: number): string {
     const most = [...this.kinds].sort(([, one], [, other]) => other - one)
     const all = most.reduce((sum, [, count]) => sum + count, 0)
     const kinds = most.map(([kind, count]) => `${count} ${kind}`).join(', ')
     const clients = `-- ${plural(this.clients, 'client')} not shown: what they send depends on the answers\n`
-    return `${this.clients > 0 ? clients : ''}-- ${plural(cases, 'case')}, ${plural(all, 'statement')}: ${kinds}`
+    const asked = questions > 0 ? `${plural(questions, 'small question')}, ` : ''
+    return `${this.clients > 0 ? clients : ''}-- ${plural(cases, 'case')}, ${asked}${plural(all, 'statement')}: ${kinds}`
   }
 }
 

@@ -7,11 +7,15 @@ import {
   readGuidance,
 } from '../../../campaign/guidance/guidance-file.js'
 import type { Learned } from '../../../campaign/guidance/learned.js'
+import { supportsOf } from '../../../campaign/requirements.js'
 import { loadConfig } from '../../../config/config.js'
 import { configFromEnvironment } from '../../../config/find-config.js'
 import { resolveSearch, resolveSides, type SearchSettings } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
+import type { Plan } from '../../../model/plan.js'
+import type { Profile } from '../../../model/profile.js'
 import type { Workload } from '../../../model/workload.js'
+import { questionPlans } from '../../../probe/questions.js'
 import type { RunRecord } from '../../output/record.js'
 import { allOracles, allWorkloads, pick } from '../../registry.js'
 import { areForClients, withClients } from '../../sides/lake-run.js'
@@ -74,6 +78,12 @@ function refuseWithoutEffect(search: SearchSettings, workloads: readonly Workloa
 
 /** What the next run with --guidance reads. */
 const LEARNED_GUIDANCE = 'guidance.json'
+
+/** The small questions with which the run begins. Who names a workload wants to see that one. */
+export function questionsOf({ workloads, specs }: RunRequest, profile: Profile): readonly Plan[] {
+  if (workloads.length < allWorkloads().length) return []
+  return questionPlans(supportsOf(profile).has, specs.reference.kind !== 'none')
+}
 
 export function guidanceOf({ guidance }: { readonly guidance?: string }): Guidance | undefined {
   if (guidance === undefined) return undefined

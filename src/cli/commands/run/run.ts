@@ -12,7 +12,6 @@ import { additions } from '../../../config/find-config.js'
 import { earlierRun, type SideSpecs } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
-import { questionPlans } from '../../../probe/questions.js'
 import { stoppedBy } from '../../../report/conclusion.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventBody } from '../../../report/events.js'
@@ -30,7 +29,7 @@ import type { Sides } from '../../../trial/trial.js'
 import { Interrupt } from '../../interrupt.js'
 import { longCases } from '../../output/long-cases.js'
 import { type RunRecord, reportersOf, reportRun } from '../../output/record.js'
-import { allPrograms, allWorkloads } from '../../registry.js'
+import { allPrograms } from '../../registry.js'
 import type { LakeRunSides } from '../../sides/lake-run.js'
 import { supportedOracles, supportedWorkloads } from '../../sides/supported.js'
 import { clock, nextScope } from '../../surroundings.js'
@@ -38,7 +37,7 @@ import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
 import { Opening } from './opening.js'
 import { isOver, requestAgain, runToResume, tellResumed } from './resume.js'
-import { keepGuidance, type RunRequest, runRequest } from './run-request.js'
+import { keepGuidance, questionsOf, type RunRequest, runRequest } from './run-request.js'
 import { TimeLimit } from './time-limit.js'
 
 const LEARNED_PROFILE = 'profile.json'
@@ -173,14 +172,12 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
   const able = supportedWorkloads(workloads, { noun: 'workload', sides, withoutClient }, emit)
   const judges = supportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
-  // Who names a workload wants to see that one.
-  const isAskedFirst = refusals !== undefined && workloads.length === allWorkloads().length
   const end = await runCampaign(
     asking(sides),
     {
       ...search,
       refusals,
-      questions: isAskedFirst ? questionPlans(supportsOf(sides.profile).has) : [],
+      questions: questionsOf(parts, sides.profile),
       workloads: able,
       ownWorkloads: new Set(additions().workloads.map(({ name }) => name)),
       oracles: judges,

@@ -1,0 +1,53 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
+import { INVESTIGATION } from '../../bench/sides.js'
+import type { MutantName } from '../../src/faults/mutants.js'
+import { type Plan, statementsOf } from '../../src/model/plan.js'
+import { questionPlans } from '../../src/probe/questions.js'
+import { tryPlan } from '../../src/trial/trial.js'
+
+const QUESTIONS = questionPlans(() => true)
+
+let mutants: MutantSides
+beforeAll(async () => {
+  mutants = await MutantSides.open({ nodes: 1 })
+})
+afterAll(() => mutants.close())
+
+async function verdictsOn(plans: readonly Plan[], mutant?: MutantName) {
+  const sides = await mutants.with(mutant)
+  const kinds = new Set<string>()
+  for (const plan of plans) {
+    const { verdicts } = await tryPlan(plan, sides, INVESTIGATION.oracles, INVESTIGATION.settings)
+    for (const { verdict } of verdicts) kinds.add(verdict.kind)
+  }
+  return [...kinds]
+}
+
+test('every small question agrees on a healthy lab, and none is inconclusive', async () => {
+  expect(await verdictsOn(QUESTIONS)).toEqual(['agree'])
+})
+
+test.each<[MutantName, string]>([
+  ['except-keeps-duplicates', 'EXCEPT'],
+  ['semi-join-repeats-rows', 'SEMI JOIN'],
+  ['right-join-loses-rows', 'RIGHT JOIN'],
+  ['not-keeps-unknown', 'WHERE NOT'],
+  ['like-ignores-case', "'Duck' LIKE"],
+  ['like-ignores-escape', 'ESCAPE'],
+  ['update-sets-first-column', 'UPDATE t SET i = i + 2,'],
+  ['returning-shows-old-row', 'RETURNING i, v'],
+  ['default-as-null', 'VALUES (DEFAULT'],
+  ['update-default-keeps-value', '= DEFAULT'],
+  ['delete-using-ignores-condition', 'DELETE FROM t USING'],
+  ['merge-condition-ignored', 'WHEN MATCHED AND'],
+  ['merge-branches-reversed', 'WHEN MATCHED AND'],
+  ['names-cut', 'long_name_'],
+  ['cell-cut-at-1-mib', 'repeat('],
+  ['error-skips-nothing', 'no_such_table; SELECT 2'],
+  ['describe-executes', 'VALUES (1) RETURNING i'],
+  ['stale-plan-after-ddl', 'ADD COLUMN d DATE'],
+])('a small question shows %s', async (mutant, text) => {
+  const asked = QUESTIONS.filter((plan) => statementsOf(plan).some(({ sql }) => sql.includes(text)))
+  expect(await verdictsOn(asked, mutant)).toContain('mismatch')
+})
