@@ -118,7 +118,9 @@ export class Causes {
    */
   private behind({ finding, key, features }: Traits, first: DifferenceKey): string | undefined {
     if (!finding.reduction) return undefined
-    const upstream = this.find(upstreamOf(finding.case.plan, key), () => NOTHING)
+    const { plan } = finding.case
+    const before = () => featuresOfCase({ ...plan, steps: plan.steps.slice(0, -1) })
+    const upstream = this.find(upstreamOf(plan, key, finding.reduction.minimal), before)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
     return this.lastLike(first) ?? this.fleeting(key)
   }

@@ -26,15 +26,26 @@ export function symptomsOf(key: DifferenceKey): readonly Look[] {
 
 /**
  * Faults from which a smallest case may follow, although it looks different. An endpoint that leaves out statements of a text
- * answers anything after such a text. One that closes the connection at every error does so at its own errors, too.
+ * answers anything after such a text. One that closes the connection at every error does so at its own errors, too. One that sends
+ * binary in a column of text sends bytes that are not UTF-8. Where earlier statements leave wrong rows or definitions, a later one
+ * fails or succeeds because of these.
  */
-export function upstreamOf(plan: Plan, { kind, shows }: DifferenceKey): readonly Look[] {
+export function upstreamOf(
+  plan: Plan,
+  { kind, shows }: DifferenceKey,
+  isMinimal: boolean,
+): readonly Look[] {
   const hasSeveral = statementsOf(plan).some(({ sql }) => splitStatements(sql).length > 1)
   return [
     hasSeveral && constantFault({ kind: 'outcome', shows: 'nothing where done was right' }),
     kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
+    shows.endsWith('not UTF-8') && constantFault({ kind, shows, fault: 'binary' }),
+    isMinimal && kind === 'outcome' && OF_STORED.test(shows) && OF_CONTENTS,
   ]
 }
+
+/** Errors that depend on what is stored. A parser or a missing feature does not. */
+const OF_STORED = /error (?:binder|catalog|conversion) /
 
 /** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not. */
 export function alwaysOf(key: DifferenceKey): Look {

@@ -131,7 +131,7 @@ function literals({ cell, type }: Value): readonly string[] {
   const parsed = parseDuckType(type)
   // A VARIANT or a UNION is sent as its text.
   const text = isTextual(parsed) ? [{ cell: duckdbTextOf(cell, parsed), type: 'VARCHAR' }] : []
-  return [...text, ...simplerTypes(cell, type), { cell, type }].map(literal)
+  return [...text, ...simplerTypes(text[0]?.cell ?? cell, type), { cell, type }].map(literal)
 }
 
 function literal({ cell, type }: Value): string {

@@ -418,3 +418,25 @@ test('a list that was not reduced has the cause of any special value in it', () 
     [`SELECT '${text}'::${type};`, { types: [type] }] as const
   expect(causesOf(value('inf', 'DOUBLE'), value('[nan, inf]', 'FLOAT[]'))).toEqual([0, 0])
 })
+
+test('an error behind a wrong definition follows from it, unless it is one of the parser', () => {
+  const keyed = 'CREATE TABLE t (c INTEGER PRIMARY KEY);'
+  const replace = 'INSERT OR REPLACE INTO t VALUES (0);'
+  const after = (text: string, errorClass: string, minimal = true) => {
+    const shows = `error ${errorClass} where done was right`
+    return causesOf([keyed, { kind: 'state' }], [text, { kind: 'outcome', shows }, minimal])
+  }
+  expect(after(`${keyed} ${replace}`, 'binder')).toEqual([0, 0])
+  expect(after(`${keyed} ${replace}`, 'parser')).toEqual([0, 1])
+  expect(after(`${keyed} ${replace}`, 'binder', false)).toEqual([0, 1])
+  expect(after(`${TABLE} ${replace}`, 'binder')).toEqual([0, 1])
+  expect(after(keyed, 'binder')).toEqual([0, 1])
+})
+
+test('bytes that are not UTF-8 follow from binary values in columns of text', () => {
+  const binary = ['SELECT 0;', { kind: 'protocol', fault: 'binary' }] as const
+  const shows = 'a row has text in column n that is not UTF-8'
+  const bytes = ["SELECT ['a'];", { kind: 'protocol', shows }] as const
+  expect(causesOf(binary, bytes)).toEqual([0, 0])
+  expect(causesOf(['SELECT 0;', { kind: 'protocol' }], bytes)).toEqual([0, 1])
+})
