@@ -40,8 +40,9 @@ export function describeChange(
   const at = changed.find((index) => !tolerant.has(index)) ?? changed[0] ?? 0
   const change = aroundChange(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
   const name = clip(columns[at]?.name ?? String(at + 1), NAME_LENGTH_MAX)
-  const far = change.same > CELL_SHOWN_MAX ? ` at character ${change.same + 1}` : ''
-  return `in column ${name}${far}, ${change.left} became ${change.right}`
+  const far = change.same > CELL_SHOWN_MAX && `at character ${change.same + 1}`
+  const where = [one.length > 1 && `in column ${name}`, far].filter(Boolean).join(' ')
+  return `${where && `${where}, `}${change.left} became ${change.right}`
 }
 
 export function describeOutcome(outcome: Outcome | undefined): string {

@@ -9,7 +9,7 @@ import { visible } from './visible.js'
 
 const HEADLINE_LENGTH_MAX = 200
 const STATEMENT_LENGTH_MAX = 70
-const DEFINITION_LENGTH_MAX = 30
+const CHANGED_LENGTH_MAX = 30
 const NAMES_MAX = 4
 
 /** These judge a promise and compare no answers, so their summary says what a client suffers. */
@@ -76,13 +76,18 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
   // Only in a smallest case is the last step known to matter.
   const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
   const isNodes = mismatch.mismatch === 'nodes'
-  const change = aroundChange(ours, theirs, DEFINITION_LENGTH_MAX)
-  const isShort = Math.max(ours.length, theirs.length) <= DEFINITION_LENGTH_MAX
-  const both = isShort ? [ours, theirs] : [change.left, change.right]
-  const how = ours === theirs ? 'other values' : both.join(isNodes ? ' and ' : ' became ')
+  const how =
+    ours === theirs ? 'other values' : shortened(ours, theirs).join(isNodes ? ' and ' : ' became ')
   return isNodes
     ? `${left} and ${right} differ in ${what}${after}: ${how}`
     : `the subject ends with a difference in ${what}${after}: ${how}`
+}
+
+/** Long texts are shown from shortly before the place at which they differ. */
+function shortened(ours: string, theirs: string): readonly string[] {
+  if (Math.max(ours.length, theirs.length) <= CHANGED_LENGTH_MAX) return [ours, theirs]
+  const { left, right } = aroundChange(ours, theirs, CHANGED_LENGTH_MAX)
+  return [left, right]
 }
 
 function afterStep(step: EventStep | undefined): string {
@@ -117,8 +122,9 @@ const WORDS: Readonly<Record<string, Words>> = {
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
+    const manner = how.startsWith('another ') ? '' : ` (${how})`
     // The statement comes last, so that a long headline loses its end and not the values.
-    if (text === undefined) return `a wrong value of type ${types} (${how}): ${summary}${where}`
+    if (text === undefined) return `a wrong value of type ${types}${manner}: ${summary}${where}`
     const sent = `${right} is sent as ${text || 'an empty text'}${withDelivery(stepOf(finding))}`
     // Only where a client was seen to misread such a text is that claimed.
     return reads === undefined
@@ -132,7 +138,9 @@ const WORDS: Readonly<Record<string, Words>> = {
   order: (finding) => `the rows come in the wrong order${during(finding)}`,
   'column-names': (finding) => {
     const { summary, reference, subject } = finding.mismatch
-    const how = summary.startsWith('column ') ? `${reference} became ${subject}` : summary
+    const how = summary.startsWith('column ')
+      ? shortened(reference, subject).join(' became ')
+      : summary
     return `a column has the wrong name${atStatement(finding)}: ${how}`
   },
   crash: (finding) => {

@@ -28,9 +28,13 @@ test('of a long row, only the place is shown that changed', () => {
 
 test('a column that is named after a long value leaves room for the change', () => {
   const columns = COLUMNS.map((column) => ({ ...column, name: `'${long}'` }))
-  expect(describeChange(columns, [[long], [long.slice(0, 65_536)]])).toMatch(
-    /^in column 'x{28}… at character 65537, …x{60}… became …x{10}$/,
-  )
+  const cut = (...others: readonly string[]) =>
+    describeChange(columns, [
+      [long, ...others],
+      [long.slice(0, 65_536), ...others],
+    ])
+  expect(cut('')).toMatch(/^in column 'x{28}… at character 65537, …x{60}… became …x{10}$/)
+  expect(cut()).toMatch(/^at character 65537, …x{60}… became …x{10}$/)
 })
 
 test('a long cell that became NULL', () => {

@@ -115,7 +115,7 @@ test('a wrong value stands before its statement, which may be cut', () => {
   const sighting = { skeleton: 'SELECT a', types: [], shows: 'INTEGER: another number' }
   const mismatch = { mismatch: 'value', summary: '(1) became (2)' }
   expect(headline(mismatch, { text: 'SELECT abs(1)' }, { sighting })).toBe(
-    'a wrong value of type INTEGER (another number): (1) became (2) at SELECT abs(1)',
+    'a wrong value of type INTEGER: (1) became (2) at SELECT abs(1)',
   )
 })
 
@@ -217,5 +217,13 @@ test('another number of columns is reported with its statement', () => {
   const mismatch = { mismatch: 'type', summary: 'the number of columns differs' }
   expect(headline(mismatch, { text: 'SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)' })).toBe(
     'the number of columns differs at SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)',
+  )
+})
+
+test('long names of a column are shown where they differ', () => {
+  const [reference, subject] = [70, 63].map((length) => `${'a'.repeat(length - 1)}z`)
+  const mismatch = { mismatch: 'column-names', summary: 'column 1', reference, subject }
+  expect(headline(mismatch, { text: 'SELECT 0' })).toBe(
+    'a column has the wrong name at SELECT 0: …aaaaaaaaaaaaaaaaaz became …aaaaaaaaaaz',
   )
 })
