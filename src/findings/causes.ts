@@ -21,6 +21,7 @@ import {
   isUnsent,
   type Look,
   mannerOf,
+  STORES_WRONG,
   selectsValue,
   silenceOf,
   symptomsOf,
@@ -146,6 +147,8 @@ export class Causes {
       // How a type is sent says nothing of lost rows, or of the other columns of a row.
       if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
       this.explain(id, errorsOf(key, needs))
+      const isStored = write !== undefined || key.kind === 'state'
+      if (isStored && tellingIn(needs).length > 0) this.explain(id, [STORES_WRONG], needs)
       if (write) this.explain(id, [write.look, write.isByCount && ANY_WRITE], write.needs)
     }
     // A node that misses plain writes, or misses writes at random, differs from the others after every long case.

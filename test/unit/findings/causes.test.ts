@@ -433,10 +433,11 @@ test('an error behind a wrong definition follows from it, unless it is one of th
   expect(after(keyed, 'binder')).toEqual([0, 1])
 })
 
-test('bytes that are not UTF-8 follow from binary values in columns of text', () => {
-  const binary = ['SELECT 0;', { kind: 'protocol', fault: 'binary' }] as const
-  const shows = 'a row has text in column n that is not UTF-8'
-  const bytes = ["SELECT ['a'];", { kind: 'protocol', shows }] as const
-  expect(causesOf(binary, bytes)).toEqual([0, 0])
-  expect(causesOf(['SELECT 0;', { kind: 'protocol' }], bytes)).toEqual([0, 1])
+test('an error does not follow from a wrong query, nor from rows that any table loses', () => {
+  const error = { kind: 'outcome', shows: 'error catalog where done was right' } as const
+  const plain = `${TABLE} INSERT INTO t VALUES (0);`
+  expect(causesOf([plain, { kind: 'state' }], [`${plain} DROP TABLE t;`, error])).toEqual([0, 1])
+  const query = 'SELECT 0 UNION SELECT 0;'
+  const view = `CREATE VIEW w AS ${query} DROP VIEW w;`
+  expect(causesOf([query, { kind: 'row-count' }], [view, error])).toEqual([0, 1])
 })
