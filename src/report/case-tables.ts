@@ -13,6 +13,10 @@ export type WorkloadSummary = CaseTables['workloads'][number]
 /** The workload name of the small questions with which a run of all workloads begins. */
 export const QUESTIONS = 'questions'
 
+export function questionsIn(workloads: readonly WorkloadSummary[]): number {
+  return workloads.find(({ workload }) => workload === QUESTIONS)?.cases ?? 0
+}
+
 export type CaseTables = Readonly<ReturnType<typeof caseTables>>
 
 /** `waited`: what the clients of cases waited for. Of a case that did not finish, nothing else is known. */

@@ -1,6 +1,6 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
-import { type CaseTables, QUESTIONS } from './case-tables.js'
+import { type CaseTables, QUESTIONS, questionsIn } from './case-tables.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason, EventOf } from './events.js'
 import { elsewhereText, type FindingSummary, isCounted, withCause } from './findings.js'
@@ -256,7 +256,7 @@ function inconclusiveCount(oracles: CaseTables['oracles']): number {
 
 function countSentence(evidence: ConclusionFacts): string {
   const { totals, workloads, findings, oracles } = evidence
-  const questions = workloads.find(({ workload }) => workload === QUESTIONS)?.cases ?? 0
+  const questions = questionsIn(workloads)
   const causes = findings.filter(({ cause }) => cause === undefined)
   const blamed = (blame: string) => causes.filter((one) => one.blame === blame).length
   const [versions, before] = [blamed('version'), blamed('baseline')]

@@ -1,3 +1,4 @@
+import { questionsIn } from '../case-tables.js'
 import { elsewhereText, isCounted, otherNames } from '../findings.js'
 import { seenKnown } from '../known.js'
 import type { RunSummary } from '../summary.js'
@@ -19,7 +20,7 @@ export function pastRun(summary: RunSummary, link: string) {
     versions: [reference?.version ?? 'none', subject?.version ?? ''],
     /** Whether what it has not seen says anything. */
     isWhole: finished && (verdict === 'agree' || verdict === 'findings'),
-    cases: totals.cases,
+    cases: totals.cases - questionsIn(summary.workloads),
     statements: totals.statements + totals.clientStatements,
     reached: totals.features,
     /** How many cases each has had. */
