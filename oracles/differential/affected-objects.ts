@@ -12,9 +12,6 @@ const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE', 'EXPLAIN'])
 /** Statements that change one object, which they name before anything else. */
 const WRITES = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE|(?:CREATE|DROP|ALTER) .+)$/
 
-/** It changes a file, which later statements may read under any pattern. */
-const TO_FILE = /^\s*COPY\b.*\bTO\s+'/is
-
 /** Words between the verb of a statement and the name of the object that it changes. */
 const BEFORE_NAME = new Set([
   ...['or', 'replace', 'temp', 'temporary', 'unique', 'recursive', 'table', 'view', 'schema'],
@@ -58,7 +55,9 @@ export class AffectedObjects {
     if (outcomes.every(({ kind }) => kind === 'error')) return
     for (const text of texts) {
       const kind = statementKind(text)
-      const target = WRITES.test(kind) && !TO_FILE.test(text) ? targetOf(text) : undefined
+      // Later statements may read a file by any pattern, so its name does not say which are affected.
+      const writesFile = kind === 'COPY' && /\bTO\s+'/i.test(text)
+      const target = WRITES.test(kind) && !writesFile ? targetOf(text) : undefined
       if (READS.has(kind)) continue
       if (target === undefined) this.isEverything = true
       else

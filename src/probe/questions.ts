@@ -56,6 +56,7 @@ const WAYS: readonly Statement[] = [
     params: [{ type: 'INTEGER', text: '41' }],
   }),
   statement('SELECT i FROM range(5) AS r(i)', { delivery: 'extended', wire: { fetchRows: 2 } }),
+  // PostgreSQL cuts names at 63 bytes, and a buffer may cut a value at 1 MiB.
   statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),
   statement("SELECT repeat('a', 1100000) AS v"),
   statement('SELECT * FROM no_such_table'),

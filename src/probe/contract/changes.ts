@@ -47,6 +47,7 @@ export const CHANGES: FeatureExamples = {
   }),
 }
 
+/** A run does not ask these: it writes no file on a server, and would read whichever `t.csv` is there. */
 export const FILES: FeatureExamples = {
   ...onTable(
     T,

@@ -8,8 +8,8 @@ const U = "(VALUES (2, 'x'), (3, 'y')) AS u(i, w)"
 const QUARTERS = '(VALUES (1, 10, 20), (2, 30, 40)) AS q(id, q1, q2)'
 
 /**
- * Examples of query clauses. They only read the values that they contain. Each has rows for which the clause gives another answer
- * than its nearest relative, such as EXCEPT and EXCEPT ALL: a server that translates SQL may take one for the other.
+ * Examples of query clauses. They only read the values that they contain. Choose rows that tell a clause from a similar one, such as
+ * EXCEPT from EXCEPT ALL: a server that translates SQL may take one for the other.
  */
 export const CLAUSES: FeatureExamples = texts({
   // rows and their order

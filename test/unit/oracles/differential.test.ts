@@ -194,5 +194,6 @@ test('a file that only the reference could write may be missing for any later st
   const after = (copy: string) =>
     judgeTable([copy, DONE, failed('0A000')], ["FROM 't*.csv'", integers('1'), failed('58030')])
   expect(after("COPY t TO 't.csv'").steps).toEqual([0])
+  expect(after("/* nightly */ COPY t TO 't.csv'").steps).toEqual([0])
   expect(after("COPY t FROM 't.csv'").steps).toEqual([0, 1])
 })

@@ -79,7 +79,7 @@ function refuseWithoutEffect(search: SearchSettings, workloads: readonly Workloa
 /** What the next run with --guidance reads. */
 const LEARNED_GUIDANCE = 'guidance.json'
 
-/** The small questions with which the run begins. Who names a workload wants to see that one. */
+/** The small questions with which the run begins. There are none where the user has chosen workloads. */
 export function questionsOf({ workloads, specs }: RunRequest, profile: Profile): readonly Plan[] {
   if (workloads.length < allWorkloads().length) return []
   return questionPlans(supportsOf(profile).has, specs.reference.kind !== 'none')
