@@ -23,6 +23,9 @@ const NAME_BYTES_MAX = 63
 
 /** Faults of the protocol's messages and states, and of large results. */
 export const MESSAGES = {
+  'status-always-idle': ofAnswers('the status byte says idle inside every transaction', (answer) =>
+    withStatus(answer, () => 'I'),
+  ),
   'status-after-bind-error': ofAnswers(
     'after an error in Bind or Execute the status byte says idle inside a transaction',
     (answer, { isSimple }) =>

@@ -35,7 +35,7 @@ export const QUERIES = {
   ),
   'union-keeps-duplicates': ofStatements(
     'UNION keeps duplicates',
-    replacing('UNION\\b(?! ALL| BY)', 'UNION ALL'),
+    replacing('UNION\\b(?! ALL| BY|\\()', 'UNION ALL'),
   ),
   'except-keeps-duplicates': ofStatements(
     'EXCEPT removes one row for each row of its right side, and keeps duplicates',

@@ -37,7 +37,8 @@ export const VALUES = {
         if (/^(?:7f(?:ff){7}|80(?:00){7})$/.test(bytes.toString('hex'))) return bytes // Infinite.
         const changed = Buffer.from(bytes)
         const microseconds = bytes.readBigInt64BE()
-        changed.writeBigInt64BE(microseconds - (microseconds % 1_000n))
+        // Times before 2000 are negative, and lose the same digits as their text.
+        changed.writeBigInt64BE(microseconds - (((microseconds % 1_000n) + 1_000n) % 1_000n))
         return changed
       },
     },

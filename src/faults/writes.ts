@@ -69,7 +69,7 @@ export const WRITES = {
     inKind(
       'UPDATE',
       replacing(
-        `(SET (?:[^(),]|${BRACKETS})*)(,${upTo('FROM|WHERE|RETURNING')})`,
+        `(SET (?:(?! (?:FROM|WHERE|RETURNING) )[^(),]|${BRACKETS})*)(,${upTo('FROM|WHERE|RETURNING')})`,
         (all, first, others) => (/[$?]/.test(others) ? all : first),
       ),
     ),

@@ -38,6 +38,7 @@ export const PLACES: ReadonlyMap<string, Place> = new Map<string, Place>([
   ['struct-fields-reversed', { workload: 'types', index: 0 }],
   ['map-entries-sorted', { workload: 'types', index: 0 }],
   ['boolean-array-bit-packed', { workload: 'types', index: 0 }],
+  ['status-always-idle', { workload: 'ducklake-metadata', index: 0 }],
   ['status-after-bind-error', { workload: 'typed-mutations', index: 0 }],
   ['status-failed-after-compile-error', { workload: 'protocol-states', index: 2 }],
   ['aborted-commit-says-commit', { workload: 'typed-mutations', index: 0 }],

@@ -150,6 +150,12 @@ const SHOWN: readonly Shown[] = [
     wrong: 'E:0A000 Z:I',
   },
   {
+    mutant: 'status-always-idle',
+    sent: [[query('begin')], [query('select nope')]],
+    right: 'E:42703 Z:T',
+    wrong: 'E:42703 Z:I',
+  },
+  {
     mutant: 'status-after-bind-error',
     sent: [[query('begin')], [parse('select $1::int'), bind(), execute(), sync]],
     right: '1 E:08P01 Z:T',
