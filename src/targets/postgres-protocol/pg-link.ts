@@ -34,10 +34,10 @@ class StatementTimers {
     this.after(intervalMs, () => this.cancelEvery(intervalMs))
   }
 
-  /** When this returns, no cancel request is under way that could hit the next statement. */
-  async stop(): Promise<void> {
+  /** When this returns, no cancel request is under way that could hit the next statement, if there can be one. */
+  async stop(isConnected: boolean): Promise<void> {
     for (const timer of this.timers) clearTimeout(timer)
-    if (this.requests.length > 0) await Promise.all(this.requests)
+    if (isConnected && this.requests.length > 0) await Promise.all(this.requests)
   }
 }
 
@@ -127,7 +127,7 @@ export class PgLink {
     const sent = this.transaction.isOpen ? statement : keepingPortal(statement)
     const reply = await this.started.connection.ask(scriptOf(sent))
     limits.signal?.removeEventListener('abort', tooLate)
-    await timers.stop()
+    await timers.stop(this.death === undefined)
     this.transaction.after(statement.text, reply)
     return late && reply.status !== undefined ? cancelled(reply, late) : reply
   }
