@@ -210,11 +210,21 @@ class Campaign {
   }
 
   private async askQuestions(): Promise<void> {
-    const { questions = [], nowMs, seed } = this.options
+    const { findings, options } = this
+    const { questions = [], nowMs, seed, budget } = options
     const endMs = this.startedMs + QUESTIONS_SHARE * this.durationMs
-    for (const { id, plan } of numberedQuestions(questions, seed, this.share)) {
-      if (nowMs() > endMs || this.reasonToStop()) return
+    const all = numberedQuestions(questions, seed, this.share)
+    for (const [at, { id, plan }] of all.entries()) {
+      if (this.reasonToStop()) return
+      if (nowMs() - findings.lookedMs > endMs) {
+        const because = `${all.length - at} of ${all.length} were not asked, because they get a fifth of --duration`
+        const { workload, index } = id
+        return this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: true })
+      }
       await this.runCase({ id, ...this.known.withoutKnownReads(plan) }, this.questionTrials)
+      // Who wants only some findings does not wait for the other questions once a grave one is there.
+      while (budget.maxFindings !== undefined && findings.isUrgent && !this.reasonToStop())
+        await findings.next()
     }
   }
 

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { runCampaign } from '../../../src/campaign/campaign.js'
 import { Refusals } from '../../../src/campaign/refusals/refusals.js'
+import type { Budget } from '../../../src/campaign/schedule.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { ORACLES } from '../../../src/cli/registry.js'
 import type { Workload } from '../../../src/model/workload.js'
@@ -20,13 +21,13 @@ function asking(name: string, sql: string): Workload {
 
 /** What a run says of an endpoint that gives a number less for seven, and a text more for `x`. */
 async function told(
-  budget: { cases?: number; durationMs?: number },
+  { questions, ...budget }: Budget & { readonly questions?: readonly string[] },
   workloads = [asking('numbers', 'SELECT 7;'), asking('texts', "SELECT 'x';")],
 ): Promise<readonly string[]> {
   const subject = lyingTarget(two.honest, (sql, outcome) => {
     if (sql.includes('slow')) now += 700_000
-    if (sql.startsWith('INSERT')) return { kind: 'done', affected: 2 }
     if (outcome.kind !== 'rows') return undefined
+    if (sql.startsWith('INSERT')) return { ...outcome, rows: [] }
     if (sql.includes('7')) return { ...outcome, rows: [['6']] }
     return sql.includes("'x'") ? { ...outcome, rows: [['xx']] } : undefined
   })
@@ -40,6 +41,7 @@ async function told(
       workloads,
       context: { supports: () => true, maxSteps: 10 },
       budget,
+      questions: questions?.map((sql) => parseCase(sql, 'question').plan),
       refusals: new Refusals(),
       pause: async () => undefined,
       settings: two.settings,
@@ -60,6 +62,7 @@ async function told(
   )
   return events.flatMap((event) => {
     if (event.type === 'case-finished') return [`case ${event.workload}`]
+    if (event.type === 'case-not-run') return [event.because]
     if (event.type === 'mismatch-seen') return [`seen ${event.workload}`]
     return event.type === 'finding-opened' ? [`finding ${event.workload}`] : []
   })
@@ -79,10 +82,31 @@ describe('what differs', () => {
 
   test('comes before the rest of its case where it is grave and little time is left', async () => {
     const seenIn = async (name: string) => {
-      const text = `CREATE TABLE ${name} (i INTEGER); INSERT INTO ${name} VALUES (0); SELECT 'x';`
+      const text = `CREATE TABLE ${name} (i INTEGER); INSERT INTO ${name} VALUES (0) RETURNING i; SELECT 'x';`
       const events = await told({ cases: 1, durationMs: 1_000_000 }, [asking('all', text)])
       return events.slice(0, events.indexOf('case all')).length
     }
     expect([await seenIn('quick'), await seenIn('slow')]).toEqual([2, 1])
+  })
+})
+
+describe('the small questions', () => {
+  test('end at the first grave finding, if one is enough', async () => {
+    const questions = ['SELECT 1;', 'SELECT 7;', 'SELECT 2;']
+    expect(await told({ questions, maxFindings: 1 })).toEqual([
+      'case questions',
+      'seen questions',
+      'case questions',
+      'finding questions',
+    ])
+  })
+
+  test('say how many of them got no time', async () => {
+    const questions = ['SELECT 1 AS slow;', 'SELECT 2;', 'SELECT 3;']
+    const events = await told({ questions, cases: 1, durationMs: 1_000_000 })
+    expect(events.slice(0, 2)).toEqual([
+      'case questions',
+      expect.stringMatching(/^2 of 3 were not asked/),
+    ])
   })
 })
