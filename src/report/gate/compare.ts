@@ -1,3 +1,4 @@
+import { QUESTIONS } from '../case-tables.js'
 import { plural } from '../numbers.js'
 import { visible } from '../visible.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
@@ -86,11 +87,11 @@ function fewerStatements(old: readonly GateRun[], recent: readonly GateRun[]): r
 
 function otherHashes(old: readonly GateRun[], recent: readonly GateRun[]): readonly string[] {
   const pairs = sameCases(old, recent)
-  if (
-    pairs.length === 0 &&
-    [old, recent].every((runs) => runs.some(({ cases }) => cases.length > 0))
-  )
-    return ['no case is the same as before, so no answers were compared']
+  // The small questions are the same in every run.
+  const isCase = ({ name }: Cases[number]) => !name.startsWith(`${QUESTIONS} #`)
+  const isUnlike =
+    !pairs.some(([was]) => isCase(was)) &&
+    [old, recent].every((runs) => runs.some(({ cases }) => cases.some(isCase)))
   const differing = (what: string, isOther: (pair: CasePair) => boolean) => {
     const names = pairs.filter(isOther).map(([{ name }]) => name)
     if (names.length === 0) return []
@@ -98,6 +99,7 @@ function otherHashes(old: readonly GateRun[], recent: readonly GateRun[]): reado
     return [`${what} in ${names.slice(0, CASES_NAMED).join(', ')}${more}`]
   }
   return [
+    ...(isUnlike ? ['no case is the same as before, so their answers were not compared'] : []),
     ...differing('other answers', ([was, now]) => was.answers !== now.answers),
     ...differing('another final state', ([was, now]) => was.states.join() !== now.states.join()),
   ]

@@ -58,8 +58,21 @@ test('a case with another plan is not compared, and that is said', () => {
   const cases = [{ ...CASE, plan: 'q', executedOnBoth: 1, answers: 'b' }]
   expect(changesSince(gateOf({}), gateOf({ cases }))).toEqual({
     worse: [],
-    other: ['answers: no case is the same as before, so no answers were compared'],
+    other: ['answers: no case is the same as before, so their answers were not compared'],
   })
+})
+
+test('the small questions do not hide that no case is the same', () => {
+  const question = { ...CASE, name: 'questions #0' }
+  const before = gateOf({ cases: [question, CASE] })
+  const cases = [
+    { ...question, answers: 'b' },
+    { ...CASE, plan: 'q' },
+  ]
+  expect(changesSince(before, gateOf({ cases })).other).toEqual([
+    'answers: no case is the same as before, so their answers were not compared',
+    'answers: other answers in questions #0',
+  ])
 })
 
 test('a cause under the name of another of its findings is not worse', () => {
