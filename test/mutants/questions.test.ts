@@ -33,6 +33,8 @@ test.each<[MutantName, string]>([
   ['semi-join-repeats-rows', 'SEMI JOIN'],
   ['right-join-loses-rows', 'RIGHT JOIN'],
   ['not-keeps-unknown', 'WHERE NOT'],
+  ['null-test-as-comparison', 'NULL IS NULL'],
+  ['count-includes-null', 'count(v)'],
   ['like-ignores-case', "'Duck' LIKE"],
   ['like-ignores-escape', 'ESCAPE'],
   ['update-sets-first-column', 'UPDATE t SET i = i + 2,'],
