@@ -1,7 +1,7 @@
 import type { LostConnection } from '../execute/execute.js'
 import type { TargetLost } from '../model/errors.js'
 import type { Unknown, Violation } from '../model/outcome.js'
-import type { Plan } from '../model/plan.js'
+import { planOfStatements } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import type { EventBody } from '../report/events.js'
 import { readOwnName } from '../targets/own-names.js'
@@ -43,8 +43,6 @@ export class OwnLosses {
   }
 }
 
-const SESSION = 'a'
-
 /** Names that goldeneye may have created for itself. In a case they are replaced by the case's own names. */
 const OWN_NAME = /"?\b(goldeneye_\w+)"?/g
 const LITERAL = /('(?:[^']|'')*')/
@@ -57,19 +55,14 @@ export function lossOfOwn(
   statements: readonly Statement[],
   outcome: Unknown | Violation,
 ): LostConnection {
-  const steps = statements.map((one) => ({
-    kind: 'statement' as const,
-    session: SESSION,
-    statement: { ...one, sql: asWritten(one.sql) },
-  }))
-  const plan: Plan = { sessions: [{ name: SESSION, node: 'any' }], steps, features: [] }
-  const records = steps.map((_, stepIndex) => ({
+  const plan = planOfStatements(statements.map((one) => ({ ...one, sql: asWritten(one.sql) })))
+  const records = plan.steps.map(({ session }, stepIndex) => ({
     stepIndex,
-    session: SESSION,
+    session,
     invokedNs: 0n,
     completedNs: 0n,
     // The answers of the other statements do not matter, because none of them ended the connection.
-    outcomes: stepIndex === steps.length - 1 ? [outcome] : [],
+    outcomes: stepIndex === statements.length - 1 ? [outcome] : [],
     status: undefined,
   }))
   return { plan, records }

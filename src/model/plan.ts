@@ -60,6 +60,14 @@ export interface CaseId {
   readonly index: number
 }
 
+/** A plan in which one session on any node sends these statements. */
+export function planOfStatements(statements: readonly Statement[]): Plan {
+  const steps = statements.map(
+    (statement): Step => ({ kind: 'statement', session: 'a', statement }),
+  )
+  return { sessions: [{ name: 'a', node: 'any' }], steps, features: [] }
+}
+
 export function statementsOf(plan: Plan): readonly Statement[] {
   return plan.steps.flatMap((step) => (step.kind === 'statement' ? [step.statement] : []))
 }

@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../model/plan.js'
+import { type Plan, planOfStatements } from '../model/plan.js'
 import type { Capability } from '../model/profile.js'
 import { type Statement, statement } from '../model/statement.js'
 import { CHANGES } from './contract/changes.js'
@@ -15,8 +15,6 @@ const TOGETHER_MAX = 60
 /** The values of each type that are asked for: the ordinary one, and the first of those that are often handled wrongly. */
 const VALUES_OF_TYPE = 3
 
-const SESSION = 'a'
-
 /**
  * The smallest questions, as plans, what matters most first. Most faults of a server show in them. Some changes are meant to fail,
  * and only a reference knows which, so without one the questions only read.
@@ -30,12 +28,12 @@ export function questionPlans(
     ...together(typeQuestions()),
     ...together(asked(CLAUSES).map(({ sql }) => statement(sql))),
   ]
-  if (!has('schemas') || !hasReference) return [planOf(WAYS), ...reads]
+  if (!has('schemas') || !hasReference) return [planOfStatements(WAYS), ...reads]
   return [
-    planOf(WAYS),
-    ...TRANSACTIONS.map((texts) => planOf(texts.map((sql) => statement(sql)))),
-    planOf(COPY_IN),
-    planOf(PREPARED),
+    planOfStatements(WAYS),
+    ...TRANSACTIONS.map((texts) => planOfStatements(texts.map((sql) => statement(sql)))),
+    planOfStatements(COPY_IN),
+    planOfStatements(PREPARED),
     ...reads,
     ...[SESSIONS, CHANGES, DEFINITIONS].flatMap(asked).map(planOfExample),
   ]
@@ -117,19 +115,12 @@ function asked(examples: FeatureExamples): readonly FeatureExample[] {
 
 function planOfExample({ setup = [], sql, tries, shows, undo = [] }: FeatureExample): Plan {
   const texts = [...setup, sql, tries, shows, ...undo].filter((text) => text !== undefined)
-  return planOf(texts.map((text) => statement(text)))
+  return planOfStatements(texts.map((text) => statement(text)))
 }
 
 function together(all: readonly Statement[]): readonly Plan[] {
   const plans: Plan[] = []
   for (let at = 0; at < all.length; at += TOGETHER_MAX)
-    plans.push(planOf(all.slice(at, at + TOGETHER_MAX)))
+    plans.push(planOfStatements(all.slice(at, at + TOGETHER_MAX)))
   return plans
-}
-
-function planOf(statements: readonly Statement[]): Plan {
-  const steps = statements.map(
-    (one): Step => ({ kind: 'statement', session: SESSION, statement: one }),
-  )
-  return { sessions: [{ name: SESSION, node: 'any' }], steps, features: [] }
 }

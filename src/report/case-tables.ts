@@ -1,3 +1,4 @@
+import { groupBy } from '../model/group-by.js'
 import type { CountedReason, EventOf } from './events.js'
 import { countWaits, type WaitedGroup } from './waited.js'
 
@@ -26,8 +27,8 @@ export function caseTables(cases: readonly CaseFinished[], waited: readonly Wait
   const cut = waited.filter((group) => !cases.some(isOf(group)))
   return {
     totals: { ...countStatements(cases), features: featuresOf(cases).length },
-    workloads: groupBy(cases, (event) => event.workload).map((group) => ({
-      workload: group[0]?.workload ?? '',
+    workloads: [...groupBy(cases, (event) => event.workload)].map(([workload, group]) => ({
+      workload,
       ...countStatements(group),
       features: featuresOf(group),
       elapsedMs: sum(group, (event) => event.elapsedMs),
@@ -47,8 +48,13 @@ export function caseTables(cases: readonly CaseFinished[], waited: readonly Wait
 }
 
 /** Merges equal reasons and adds their counts; the most frequent comes first. */
-export function addUp(reasons: readonly CountedReason[]): readonly CountedReason[] {
-  return groupBy(reasons, ({ what, because }) => JSON.stringify([what, because]))
+export function addUp(
+  reasons: readonly CountedReason[],
+  alike = (because: string) => because,
+): readonly CountedReason[] {
+  return [
+    ...groupBy(reasons, ({ what, because }) => JSON.stringify([what, alike(because)])).values(),
+  ]
     .map((same) => ({ ...(same[0] as CountedReason), count: sum(same, (one) => one.count) }))
     .sort((a, b) => b.count - a.count)
 }
@@ -97,19 +103,6 @@ function reasonOf(verdict: CaseFinished['verdicts'][number]): readonly CountedRe
 
 function featuresOf(cases: readonly CaseFinished[]): readonly string[] {
   return [...new Set(cases.flatMap((event) => event.newFeatures))]
-}
-
-export function groupBy<T>(
-  items: readonly T[],
-  key: (item: T) => string,
-): readonly (readonly T[])[] {
-  const groups = new Map<string, T[]>()
-  for (const item of items) {
-    const group = groups.get(key(item))
-    if (group) group.push(item)
-    else groups.set(key(item), [item])
-  }
-  return [...groups.values()]
 }
 
 export function sum<T>(items: readonly T[], count: (item: T) => number): number {

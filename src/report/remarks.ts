@@ -1,6 +1,6 @@
 import { clip } from '../model/clip.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
-import { groupBy, type OracleSummary, sum } from './case-tables.js'
+import { addUp, type OracleSummary, sum } from './case-tables.js'
 import { failedText, isUnreadable } from './conclusion.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
@@ -182,9 +182,7 @@ export function findingRemarks(
 /** Why oracles were inconclusive, the most frequent reason first. Reasons that differ only in numbers are counted together. */
 function doubtsOf(oracles: readonly OracleSummary[]): readonly CountedReason[] {
   const all = oracles.flatMap(({ because }) => because)
-  return groupBy(all, ({ what, because }) => `${what}\n${because.replaceAll(/\d+/g, '#')}`)
-    .map((same) => ({ ...(same[0] as CountedReason), count: sum(same, ({ count }) => count) }))
-    .sort((a, b) => b.count - a.count)
+  return addUp(all, (because) => because.replaceAll(/\d+/g, '#'))
 }
 
 export interface DoubtsShown {

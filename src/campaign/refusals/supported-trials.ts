@@ -78,8 +78,6 @@ export class SupportedTrials {
     if (!isCleanRefusalAt(evidence, stepIndex)) return false
     if (evidence.concurrent || !/^(?:CREATE TABLE|INSERT)$/.test(statementKind(step.statement.sql)))
       return false
-    // A statement that loses the connection or is never answered would do so again for each column type.
-    if (evidence.subject.records[stepIndex]?.outcomes.at(-1)?.kind === 'unknown') return false
     const grammar = await this.running.grammar?.()
     if (!refusals || !grammar) return false
     const quiet = { ...settings, onLost: undefined, onCut: undefined }

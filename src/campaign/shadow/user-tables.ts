@@ -1,5 +1,5 @@
 import type { Outcome } from '../../model/outcome.js'
-import type { Plan, Step } from '../../model/plan.js'
+import { type Plan, planOfStatements } from '../../model/plan.js'
 import { type Statement, statement } from '../../model/statement.js'
 import { identifierName, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
@@ -56,21 +56,16 @@ export async function caseWithTables(
     significantTokens(sent.sql).map(({ text }) => identifierName(text).toLowerCase()),
   )
   const named = tables.filter(({ name }) => words.has(name.toLowerCase()))
-  const steps: Step[] = []
+  const statements: Statement[] = []
   let isWhole = true
   for (const table of named) {
     const made = await copyOf(table, { ask, isDuckDB })
     if (!made) return undefined
-    for (const sql of made.statements) steps.push(stepOf(statement(sql)))
+    for (const sql of made.statements) statements.push(statement(sql))
     isWhole &&= made.isWhole
   }
   const sql = named.reduce((text, table) => text.replaceAll(qualifier(table), ''), sent.sql)
-  steps.push(stepOf({ ...sent, sql }))
-  return { plan: { sessions: [{ name: 'a', node: 'any' }], steps, features: [] }, isWhole }
-}
-
-function stepOf(one: Statement): Step {
-  return { kind: 'statement', session: 'a', statement: one }
+  return { plan: planOfStatements([...statements, { ...sent, sql }]), isWhole }
 }
 
 /** In the case the tables are in a schema of its own. */

@@ -40,9 +40,11 @@ export function fingerprint(facts: FindingFacts): string {
  * preconditions.
  */
 export function signatureLines(facts: FindingFacts): readonly string[] {
-  const { mismatch, showing } = facts
+  const { mismatch, showing, evidence, part } = facts
   if (mismatch.mismatch === 'server-report') return [showing.how]
-  const around = [typesText(facts), limitText(showing), ...deliveriesIn(facts), ...contextIn(facts)]
+  const deliveries = deliveriesOf(evidence.plan, mismatch.stepIndex)
+  const context = contextOf(evidence, mismatch.stepIndex, part)
+  const around = [typesText(facts), limitText(showing), ...deliveries, ...context]
   return [
     `${mismatch.mismatch}: ${showing.how}`,
     shapeOf(facts),
@@ -94,14 +96,6 @@ function identity(facts: FindingFacts): readonly unknown[] {
 function hasNoAnswers(facts: FindingFacts): boolean {
   const { mismatch } = facts.mismatch
   return mismatch === 'invariant' || mismatch === 'server-report' || failsAlike(facts)
-}
-
-function deliveriesIn({ evidence, mismatch }: FindingFacts): readonly string[] {
-  return deliveriesOf(evidence.plan, mismatch.stepIndex)
-}
-
-function contextIn({ evidence, mismatch, part }: FindingFacts): readonly string[] {
-  return contextOf(evidence, mismatch.stepIndex, part)
 }
 
 /** Kinds of mismatch that the type of any column or parameter may have caused. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../model/group-by.js'
 import type { Paint, TextColour } from '../../report/console/paint.js'
 import { card, details, section, seen, table } from '../../report/html/parts.js'
 import { type HtmlFragment, html } from '../../report/html/template.js'
@@ -81,18 +82,15 @@ function line([kind = '', ...cells]: readonly string[]): string {
 }
 
 function findingsOf(features: readonly FeatureResult[]): readonly ProbeFinding[] {
-  const groups = new Map<string, [FeatureResult, ...FeatureResult[]]>()
-  for (const one of features) {
-    const title = [generalReason(one), one.error && generalError(one.error, one.name)]
-    const key = title.filter((text) => text !== undefined).join(': ')
-    const group = groups.get(key)
-    if (group) group.push(one)
-    else groups.set(key, [one])
-  }
+  const groups = groupBy(features, (one) =>
+    [generalReason(one), one.error && generalError(one.error, one.name)]
+      .filter((text) => text !== undefined)
+      .join(': '),
+  )
   return [...groups]
     .sort(([, one], [, other]) => other.length - one.length)
     .map(([title, group]) => {
-      const [{ behaviour, error, reference, subject, example }] = group
+      const { behaviour, error, reference, subject, example } = group[0] as FeatureResult
       const names = FEATURE_KINDS.map((kind) => {
         const all = group.filter((one) => one.kind === kind).map(({ name }) => name)
         return [kind, all.length === 0 ? undefined : all.join(', ')] as const

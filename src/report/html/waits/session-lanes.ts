@@ -1,4 +1,4 @@
-import { groupBy } from '../../case-tables.js'
+import { groupBy } from '../../../model/group-by.js'
 import { formatDuration, plural } from '../../numbers.js'
 import { visible } from '../../visible.js'
 import type { Wait } from '../../waited.js'
@@ -40,8 +40,7 @@ ${[...sessions].map(([name, waits], at) => {
 
 function bySession(waits: readonly Wait[]): ReadonlyMap<string, readonly Wait[]> {
   const sorted = waits.toSorted((a, b) => a.atMs - b.atMs)
-  const groups = groupBy(sorted, ({ session }) => session)
-  return new Map(groups.map((own) => [own[0]?.session ?? '', own]))
+  return groupBy(sorted, ({ session }) => session)
 }
 
 interface Drawn {
