@@ -16,7 +16,7 @@ export function endsAsIn(log: readonly RunEvent[]): (hashes: Hashes) => boolean 
 }
 
 /**
- * A wrong state behind a wrong answer is no finding, because it may follow from that. So the baseline has none for it, and it
+ * A wrong state behind a wrong answer is seldom a finding, because it may follow from that. So the baseline has none for it, and it
  * would count as new once the answer is accepted.
  */
 export function withoutHiddenState(trial: Trial): Trial {

@@ -104,7 +104,9 @@ export class Causes {
   /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
   private sameAs(traits: Traits): string | undefined {
     const { finding, key, features, family, type, sent, computed, faults, write } = traits
-    const looks = [...symptomsOf(key), ...faults, ...errorsOf(key, features), sent || type]
+    // A server that always says the same count does not leave wrong rows by that.
+    const symptoms = write && key.kind === 'affected-rows' ? [] : symptomsOf(key)
+    const looks = [...symptoms, ...faults, ...errorsOf(key, features), sent || type]
     return (
       this.find([finding.id, ...looks, family, computed], () => features) ??
       this.find([write?.look, write && ANY_WRITE], () => write?.features ?? NOTHING) ??
@@ -225,10 +227,12 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
   const features = featuresOf(finding)
   const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
   const type = wrongTypeOf(key)
+  const isOnlyCount = key.kind === 'affected-rows' && !finding.write && !isFleeting(finding)
+  const family = isOnlyCount ? `family: ${key.kind}` : familyOf(key)
   return {
     ...{ finding, key, features, needs, type },
     // Where the statement does not matter, what it has in common with an earlier one does not either.
-    family: (!isOfAnyStatement(key) || isFleeting(finding)) && familyOf(key),
+    family: (!isOfAnyStatement(key) || isFleeting(finding)) && family,
     // A server has separate code for each delivery of a type, so each may have its own fault.
     sent: isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
     computed: finding.reduction?.minimal === true && computedOf(key, needs),

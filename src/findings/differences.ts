@@ -3,12 +3,23 @@ import type { KnownMatch } from '../model/known.js'
 import type { Profile } from '../model/profile.js'
 import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../model/verdict.js'
 import type { Trial } from '../trial/trial.js'
-import type { KnownDifferences } from './accepted/known-differences.js'
+import { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { answersId } from './identity/answers-id.js'
-import { type DifferenceKey, differenceKeyOf } from './identity/difference-key.js'
+import {
+  constantFault,
+  type DifferenceKey,
+  differenceKeyOf,
+  isOfReporting,
+  symptomOf,
+} from './identity/difference-key.js'
 import { rememberEvidence } from './identity/seen-in.js'
-import { hasConsequences, maskDifference, withoutName } from './masks/mask-difference.js'
+import {
+  hasConsequences,
+  maskDifference,
+  maskRepeats,
+  withoutName,
+} from './masks/mask-difference.js'
 
 /** One difference of a trial, by itself. */
 export interface CaseDifference {
@@ -32,13 +43,13 @@ export interface CaseDifferences {
 
 /**
  * Judges a trial again and again, each time without the difference that was found last. Nothing is executed. A difference in the
- * end state, or in what clients at once have seen, may follow from any other. So it comes last, and counts only where there is none
- * that nobody has accepted.
+ * end state, or in what clients at once have seen, may have the cause of another. So it comes last, and counts only where all
+ * others are accepted, or are in how the subject reports.
  */
 export function differencesIn(
   trial: Trial,
   profile: Profile,
-  known: KnownDifferences,
+  known = new KnownDifferences([]),
 ): CaseDifferences {
   const all: CaseDifference[] = []
   const isOfStep = ({ verdict }: Trial['verdicts'][number]) =>
@@ -63,9 +74,14 @@ interface SearchOptions {
   readonly asRun: Evidence
 }
 
+/** How many differences of one symptom in how the subject reports are taken from a case. Each costs a judgement of all its steps. */
+const REPEATS_MAX = 40
+
 class Search {
   private readonly used = new Set<string>()
   private readonly before: readonly CaseDifference[]
+  /** By symptom: how often it was found. */
+  private readonly times = new Map<string, number>()
 
   constructor(
     private readonly oracle: Oracle,
@@ -88,10 +104,11 @@ class Search {
       rememberEvidence(mismatch, evidence)
       const found = this.differenceOf(mismatch, evidence)
       const isOfState = mismatch.stepIndex === undefined
-      if (!isOfState || found.known || this.options.all.every(({ known }) => known))
-        this.options.all.push(found)
+      const { all } = this.options
+      if (!isOfState || found.known || all.every(({ known, key }) => known || isOfReporting(key)))
+        all.push(found)
       if (isOfState) return undefined
-      const without = this.without(found)
+      const without = this.without(found, next)
       if (!without) return mismatch.stepIndex
       evidence = without
     }
@@ -123,11 +140,23 @@ class Search {
   }
 
   /** The evidence without a difference; undefined where what comes after it may follow from it. */
-  private without({ mismatch, evidence, match }: CaseDifference): Evidence | undefined {
+  private without(found: CaseDifference, verdict: Verdict): Evidence | undefined {
+    const { mismatch, evidence, match, key } = found
     const { profile } = this.options
-    if (hasConsequences(mismatch, evidence, profile)) return undefined
-    const masks = maskDifference(evidence, { oracle: this.oracle, mismatch, match, profile })
-    return masks.find((one) => !isSame(this.judge(one), mismatch))
+    const times = (this.times.get(symptomOf(key)) ?? 0) + 1
+    this.times.set(symptomOf(key), times)
+    if (!this.mayBeOnlyCount(found) && hasConsequences(mismatch, evidence, profile))
+      return undefined
+    const aside = { oracle: this.oracle, mismatch, match, profile }
+    const masked = maskDifference(evidence, aside).find((one) => !isSame(this.judge(one), mismatch))
+    const isHabit = times >= REPEATS_MAX && isOfReporting(key)
+    return masked && isHabit ? maskRepeats(masked, verdict, aside) : masked
+  }
+
+  /** Only the rows show whether more than a count is wrong. A count that is accepted for one statement stands for its rows, too. */
+  private mayBeOnlyCount({ key, known, match }: CaseDifference): boolean {
+    if (key.kind !== 'affected-rows') return false
+    return known ? match?.shows === constantFault(key) : !this.options.known.mayBecomeKnown(key)
   }
 
   /**
@@ -145,7 +174,7 @@ class Search {
   }
 }
 
-function isSame(verdict: Verdict, { mismatch, stepIndex, summary }: Mismatch): boolean {
+export function isSame(verdict: Verdict, { mismatch, stepIndex, summary }: Mismatch): boolean {
   return (
     verdict.kind === 'mismatch' &&
     verdict.mismatch === mismatch &&

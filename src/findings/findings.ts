@@ -76,6 +76,7 @@ export class Findings {
   private readonly losses: Losses
   private spentMs = 0
   private lateId: string | undefined
+  private idleId: string | undefined
 
   constructor(
     private readonly sides: LearningSides,
@@ -346,13 +347,18 @@ export class Findings {
     return this.options.isFile ? undefined : from
   }
 
-  /** A server that reports no transaction in every answer says nothing about its transactions. */
-  private learn(
-    { mismatch: { mismatch, stepIndex = -1 }, evidence }: CaseDifference,
-    cause: string,
-  ): void {
-    if (mismatch !== 'status' || evidence.subject.records[stepIndex]?.status !== 'I') return
-    this.causes.addKind('status', cause)
+  /**
+   * A server that reports no transaction while one is open says nothing about its transactions. Another wrong state that was seen
+   * by then is looked into first, because it has another cause.
+   */
+  private learn({ key }: CaseDifference, cause: string): void {
+    if (key.kind !== 'status') return
+    const isOther = ({ kind, shows }: DifferenceKey) =>
+      kind === 'status' && !shows.endsWith('(idle)')
+    if (!isOther(key)) this.idleId ??= cause
+    const mustWait = !isOther(key) && this.queue.all.some((one) => isOther(one.difference.key))
+    if (this.idleId === undefined || mustWait) return
+    this.causes.addKind('status', this.idleId)
     this.sides.profile = { ...this.sides.profile, status: 'untold' }
   }
 }

@@ -1,7 +1,7 @@
 import { gravityOf } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { elsewhereText } from '../report/findings.js'
-import { mismatchOf, type Sides, type Trial, tryPlan } from '../trial/trial.js'
+import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
@@ -75,12 +75,11 @@ export class Investigator {
     const { place, found, investigation } = this
     const inTurn = () => this.reached(() => oneAfterAnother(found, place.sides, investigation))
     const apart = await inTurn()
-    if (apart && place.recognises(apart)) return
-    const shown = apart && mismatchOf(apart)
-    if (await this.followsFrom(place.writes, shown ? { ...shown, trial: apart } : found)) return
+    if (apart && place.recognises(apart.trial)) return
+    if (await this.followsFrom(place.writes, apart ?? found)) return
     // The replay replaces the concurrent run only if it shows the same mismatch twice.
     if (apart && placeOf(apart) === placeOf(await inTurn()))
-      return void (await place.consider(apart))
+      return void (await place.consider(apart.trial))
     const result = await this.reached(() => this.investigated())
     const cause = place.conclude(result)
     if (cause !== undefined && result.kind === 'finding') await this.lookBehind(result, cause)
@@ -173,7 +172,7 @@ export class Investigator {
   }
 }
 
-function placeOf(trial: Trial | undefined): string {
-  const { mismatch, stepIndex } = (trial && mismatchOf(trial)?.mismatch) ?? {}
+function placeOf(shown: MismatchTrial | undefined): string {
+  const { mismatch, stepIndex } = shown?.mismatch ?? {}
   return JSON.stringify([mismatch, stepIndex])
 }

@@ -27,7 +27,7 @@ export function symptomsOf(key: DifferenceKey): readonly Look[] {
 /**
  * Faults from which a smallest case may follow, although it looks different. An endpoint that leaves out statements of a text
  * answers anything after such a text. One that closes the connection at every error does so at its own errors, too.
- * Where earlier statements leave wrong rows or definitions, a later one fails or succeeds because of these.
+ * Binary in place of text is seldom UTF-8. Where earlier statements leave wrong rows or definitions, a later one fails or succeeds because of these.
  */
 export function upstreamOf(
   plan: Plan,
@@ -38,6 +38,7 @@ export function upstreamOf(
   return [
     hasSeveral && constantFault({ kind: 'outcome', shows: 'nothing where done was right' }),
     kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
+    shows.endsWith('not UTF-8') && constantFault({ kind, shows, fault: 'binary' }),
     isMinimal && kind === 'outcome' && OF_STORED.test(shows) && STORES_WRONG,
   ]
 }

@@ -9,6 +9,7 @@ import type { Plan } from '../../src/model/plan.js'
 import type { MismatchKind } from '../../src/model/verdict.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
+import { type Lie, lyingTarget } from '../unit/campaign/lying-target.js'
 
 const BURST_MUTANTS = MUTANTS.filter(({ area }) => area === 'writes')
 
@@ -46,20 +47,33 @@ test.each(BURST_MUTANTS)('bursts of writes show $name', async ({ name }) => {
   expect(shown).toContain(SHOWN_AS[name])
 })
 
-test('a short replay in turn shows the fault of one client, and none that needs several', async () => {
+/** The steps of a replay in turn that shows what a burst has shown. `lie` is a second fault in that replay. */
+async function stepsAlone(mutant: MutantName, burst: Plan, lie: Lie = () => undefined) {
   const settings = { ...INVESTIGATION.settings, programs }
-  const stepsAlone = async (mutant: MutantName, burst: Plan) => {
-    const on = await sides.with(mutant)
+  const all = { ...INVESTIGATION, settings, confirm: 1, reduceBudgetMs: 0 }
+  const on = await sides.with(mutant)
+  const lying = { ...on, subject: lyingTarget(on.subject, lie) }
+  for (let left = BURSTS_MAX; left > 0; left -= 1) {
     const trial = await tryPlan(burst, on, [acknowledgedWrites], settings)
     const found = mismatchOf(trial)
-    const all = { ...INVESTIGATION, settings, confirm: 1, reduceBudgetMs: 0 }
-    const alone = found && (await oneAfterAnother({ ...found, trial }, on, all))
-    return found && (alone?.evidence.plan.steps.length ?? 'none')
+    if (!found) continue
+    const alone = await oneAfterAnother({ ...found, trial }, lying, all)
+    return alone?.trial.evidence.plan.steps.length ?? 'none'
   }
+  return undefined
+}
+
+test('a short replay in turn shows the fault of one client, and none that needs several', async () => {
   const clients = { writers: undefined, sessions: undefined, commits: 800 }
   const long = planOf(writeBursts, { supports: () => true, maxSteps: 80, clients }, 1n)
   expect(await stepsAlone('returning-not-counted', long)).toBeLessThan(600)
   expect(await stepsAlone('group-half-committed', plan)).toBe('none')
+})
+
+test('a wrong tag in a replay in turn does not stand for a commit that clients at once lose', async () => {
+  const tagsUpdate: Lie = (_sql, outcome) =>
+    outcome.kind === 'done' ? { ...outcome, tag: 'UPDATE' } : undefined
+  expect(await stepsAlone('group-half-committed', plan, tagsUpdate)).toBe('none')
 })
 
 test('a burst without a mutant shows nothing', async () => {

@@ -1,8 +1,9 @@
 import type { KnownDifferences } from '../../findings/accepted/known-differences.js'
 import { Findings, type FindingsRecord, type SeenDifference } from '../../findings/findings.js'
 import type { Investigation } from '../../findings/investigate/investigate.js'
+import { mayLeaveOtherRows } from '../../findings/masks/mask-difference.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
-import type { CaseId, Plan } from '../../model/plan.js'
+import { type CaseId, type Plan, planOfStatements } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import type { TargetFacts } from '../../model/target.js'
 import { skeleton } from '../../sql/skeleton.js'
@@ -130,7 +131,8 @@ export class ShadowFindings {
     const own = usesMade(text, made, left[0]) ? MADE : undefined
     await this.settle({ trial, form, doubt: doubt ?? doubts.about(text) ?? own, copied: undefined })
     // What reads these tables later may differ because of that.
-    if (!isRead(sql)) doubts.add('an earlier statement has changed something else there', [sql])
+    if (!isRead(sql) && mayLeaveOtherRows(found.mismatch, evidence))
+      doubts.add('an earlier statement has changed something else there', [sql])
   }
 
   /** Resolves when all differences were looked into. */
@@ -149,11 +151,7 @@ export class ShadowFindings {
       ...said,
     })
     return {
-      plan: {
-        sessions: [{ name: 'a', node: 'any' }],
-        steps: [{ kind: 'statement', session: 'a', statement }],
-        features: [],
-      },
+      plan: planOfStatements([statement]),
       reference: { target: this.place.today, records: [record(today)], state: [] },
       subject: { target: this.place.sides.subject.facts, records: [record(candidate)], state: [] },
     }

@@ -3,6 +3,7 @@ import type { KnownDifferences } from '../../findings/accepted/known-differences
 import { skippedAsKnown } from '../../findings/accepted/known-events.js'
 import { Findings } from '../../findings/findings.js'
 import type { Investigation } from '../../findings/investigate/investigate.js'
+import { mayLeaveOtherRows } from '../../findings/masks/mask-difference.js'
 import { Interrupted } from '../../model/errors.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { CaseId, Plan, Step } from '../../model/plan.js'
@@ -68,7 +69,10 @@ export async function replayWindows(
 ): Promise<void> {
   const { windowSteps = WINDOW_STEPS, investigation, log, totals } = place
   const settings = { ...investigation.settings, signal: investigation.signal }
-  const run = new LongReplay(await BothSides.open(place.sides, settings), place)
+  const run = new LongReplay(await BothSides.open(place.sides, settings), {
+    ...place,
+    sides: { ...place.sides },
+  })
   try {
     let rest: StepsPart = { steps: [], lines: [], sessions: [], share: 0 }
     const replay = async (count: number) => {
@@ -111,13 +115,15 @@ class LongReplay {
   /** Statements that one side does not have, without their values. They are not sent again. */
   private readonly refused = new Set<string>()
   private runAgain = 0
+  /** Whether a difference was seen after which the sides may have other rows. */
+  private mayDiffer = false
 
   constructor(
     private readonly both: BothSides,
     private readonly place: WindowsPlace,
   ) {
     const { sides, investigation, known, log, from } = place
-    this.findings = new Findings({ ...sides }, { ...investigation, known, isFile: true }, log)
+    this.findings = new Findings(sides, { ...investigation, known, isFile: true }, log)
     this.findings.begin(from)
   }
 
@@ -140,18 +146,20 @@ class LongReplay {
     return sent[evidence.plan.steps.length] ?? steps.length
   }
 
-  /** Compares what is there in the end, where nothing has differed before. */
+  /** Compares what is there in the end, unless a finding may be the reason for a difference there. */
   async end({ sessions }: Pick<StepsPart, 'sessions'>): Promise<void> {
     const { investigation, totals, sides, log, from } = this.place
     const oracles = investigation.oracles.filter(({ readsState }) => readsState === true)
     await this.findings.end()
-    if (oracles.length === 0 || log.shown.size > 0 || this.open.size > 0) return
+    const isExplained = this.mayDiffer && log.shown.size > 0
+    if (oracles.length === 0 || isExplained || this.open.size > 0) return
     const plan = { sessions, steps: [], features: [] }
     const { evidence } = this.earlier.before({ plan, ...(await this.both.state()) })
     const trial = judged(evidence, sides, oracles)
     for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
     const found = mismatchOf(trial)
-    if (!found || (await this.showsAgain(evidence.plan, () => true))) return
+    if (!found || (await this.showsAgain(evidence.plan, ({ oracle }) => oracle === found.oracle)))
+      return
     const observed = `${found.mismatch.summary}; seen at the end of ${from.workload}, not reduced, because`
     this.findings.reportAsSeen(trial, from, `${observed} ${this.whyNotAgain(evidence.plan)}`)
   }
@@ -182,8 +190,9 @@ class LongReplay {
     return steps.length === plan.steps.length ? window : evidenceOf(window, { ...plan, steps })
   }
 
-  private async judge(window: Evidence): Promise<void> {
+  private async judge(window: Evidence, fromStep = 0): Promise<void> {
     const { sides, investigation, totals, log } = this.place
+    const { profile } = sides
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
     let trial = judged(window, sides, oracles)
     let added = 0
@@ -197,15 +206,21 @@ class LongReplay {
       oracle,
       verdict: inWindow(verdict, added),
     }))
-    const found = mismatchesOf({ evidence, verdicts })
+    const found = mismatchesOf({ evidence, verdicts }).filter(
+      ({ mismatch: { stepIndex = fromStep } }) => stepIndex >= fromStep,
+    )
     const doubts: string[] = []
     for (const one of found) {
       const line = log.lines.get(evidence.plan.steps[one.mismatch.stepIndex ?? -1] as Step) ?? 0
       log.line = line
+      this.mayDiffer ||= mayLeaveOtherRows(one.mismatch, evidence)
       const doubt = await this.lookInto(one, evidence)
       if (doubt === undefined) this.place.differs?.({ ...one, evidence, line })
       else doubts.push(doubt)
     }
+    // The subject has turned out to report no transaction, which hid all steps behind the first BEGIN.
+    const idle = found.findLast(({ mismatch }) => mismatch.mismatch === 'status')?.mismatch
+    if (idle && sides.profile !== profile) return this.judge(window, (idle.stepIndex ?? 0) + 1)
     const [because] = doubts
     const isDoubtful = because !== undefined && doubts.length === found.length
     for (const { oracle, verdict } of verdicts) {
@@ -268,7 +283,9 @@ class LongReplay {
   ): Promise<boolean> {
     const { sides, investigation, from } = this.place
     const trial = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
-    if (!mismatchesOf(trial).some(isWanted)) return false
+    const shows = (verdicts: Trial['verdicts']) =>
+      mismatchesOf({ ...trial, verdicts }).some(isWanted)
+    if (!trial.verdicts.some((one) => shows([one]))) return false
     await this.findings.consider(trial, from)
     while (await this.findings.next());
     return true

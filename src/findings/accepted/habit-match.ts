@@ -3,15 +3,18 @@ import type { KnownMatch } from '../../model/known.js'
 import { constantFault, type DifferenceKey, isOfAnyStatement } from '../identity/difference-key.js'
 
 /**
- * Covers what the endpoint does with any statement, such as errors without SQLSTATE. A run reports it once for all statements, so
+ * Covers what the endpoint does with any statement, such as errors without SQLSTATE, or one count for writes that are right. A run reports it once for all statements, so
  * one acceptance has to be enough as well. Undefined for any other mismatch, and for the type of what a function returns.
  */
 export function habitMatch(
-  key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'uses'>,
+  key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'uses' | 'fault'>,
+  hasRightRows = false,
 ): KnownMatch | undefined {
   const { oracle, kind, uses = [] } = key
   const always = uses.length === 0 ? constantFault(key) : undefined
-  if (!isOfAnyStatement(key) || (kind === 'type' && always === undefined)) return undefined
+  const isOnlyCount = kind === 'affected-rows' && hasRightRows && always !== undefined
+  const isHabit = isOfAnyStatement(key) && (kind !== 'type' || always !== undefined)
+  if (!isHabit && !isOnlyCount) return undefined
   const shows = always ?? key.shows
   // Several oracles notice a broken protocol.
   return { ...(kind !== 'protocol' && { oracle }), kinds: [kind], skeleton: ANY_STATEMENT, shows }

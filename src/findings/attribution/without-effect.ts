@@ -5,6 +5,8 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
+import { differencesIn } from '../differences.js'
+import { isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
 /** A smallest case has fewer. One that has more was not reduced to its end. */
@@ -24,7 +26,7 @@ export async function statementWithoutEffect(
 ): Promise<string | undefined> {
   const { plan } = evidence
   // A tag or the state of a transaction says nothing of what the statements before it have done.
-  const showsEffect = isOfRows(mismatch) || mismatch === 'outcome'
+  const showsEffect = isOfRows(mismatch) || mismatch === 'outcome' || mismatch === 'error-class'
   if (!showsEffect || isAbsent(reference.facts) || stepIndex === undefined) return undefined
   const acting = plan.steps
     .slice(0, stepIndex)
@@ -42,7 +44,13 @@ export async function statementWithoutEffect(
     if (!answer) return undefined
     const records = evidence.reference.records.with(stepIndex, answer)
     const asIf = { ...evidence, reference: { ...evidence.reference, records } }
-    if (oracle.judge(asIf, profile).kind !== 'agree') continue
+    const verdict = oracle.judge(asIf, profile)
+    const { all, blockedAt } = differencesIn(
+      { evidence: asIf, verdicts: [{ oracle, verdict }] },
+      profile,
+    )
+    const isAlike = all.every(({ key }) => key.kind !== mismatch && isOfReporting(key))
+    if (!isAlike || blockedAt !== undefined || verdict.kind === 'inconclusive') continue
     // Two errors of one class may say the opposite: that there is no transaction, and that it is aborted.
     const [right, said] = [answer, evidence.subject.records[stepIndex]].map(errorIn)
     if (right !== undefined && !said?.includes(right)) continue

@@ -5,6 +5,7 @@ import type { Profile } from '../../model/profile.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { formerClassOf } from '../../targets/postgres-protocol/sqlstate.js'
+import { isUnreadable } from '../../values/compare/value-difference.js'
 import { changeText } from './change-text.js'
 import {
   type DifferencePattern,
@@ -134,6 +135,16 @@ export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | '
   const isNoAnswer = kind === 'crash' || kind === 'hang'
   if (isNoAnswer) return constantFault({ kind, shows }) !== undefined
   return OF_ANY_STATEMENT.has(kind) || (kind === 'outcome' && shows === RESULT_NOT_DUE)
+}
+
+/**
+ * Whether a difference may be only in how the subject reports what it has done. A server that has one has it in nearly every case,
+ * so it must not hide what the statements have left.
+ */
+export function isOfReporting(key: DifferenceKey): boolean {
+  const { kind, shows } = key
+  if (kind === 'value') return isUnreadable(shows.replace(/^.*: /, ''))
+  return isOfAnyStatement(key) || kind === 'status' || kind === 'affected-rows'
 }
 
 /** Whether its statement only selects a value, or a list of it, and computes nothing but a sign. */

@@ -2,8 +2,11 @@ import type { ClientEvent } from '../../model/client.js'
 import { isOfRows } from '../../model/gravity.js'
 import type { Concurrent, History } from '../../model/history.js'
 import type { Step } from '../../model/plan.js'
-import { mismatchesOf, type Sides, type Trial, tryPlan } from '../../trial/trial.js'
+import { type Sides, tryPlan } from '../../trial/trial.js'
+import { differencesIn } from '../differences.js'
+import { isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
+import type { MismatchTrial } from './candidates.js'
 import type { Investigation } from './investigate.js'
 
 /** About the most statements that are replayed. Thousands take minutes, and such a case cannot be reduced in time. */
@@ -17,29 +20,31 @@ export async function oneAfterAnother(
   { trial: { evidence }, oracle, mismatch: { stepIndex, mismatch: kind } }: FoundMismatch,
   sides: Sides,
   { oracles, settings }: Investigation,
-): Promise<Trial | undefined> {
+): Promise<MismatchTrial | undefined> {
   const { plan, concurrent } = evidence
   if (!concurrent || oracle.needsRepetition) return undefined
   const run = async (steps: readonly Step[]) => {
     const trial = await tryPlan({ ...plan, steps, features: [] }, sides, oracles, settings)
-    return mismatchesOf(trial).length > 0 ? trial : undefined
+    // A wrong tag is in every replay, and is not why a commit was lost.
+    const all = differencesIn(trial, sides.profile)
+      .all.filter(({ key }) => key.kind === kind || !isOfReporting(key))
+      .map(({ mismatch }) => mismatch)
+    return all[0] && { trial, mismatch: all[0], kinds: all.map(({ mismatch }) => mismatch) }
   }
   const isInOrder = concurrent.positions.some((position) => position !== undefined)
   if (stepIndex !== undefined || isInOrder)
     return run(plan.steps.slice(0, Math.min(STATEMENTS_MAX, (stepIndex ?? Infinity) + 1)))
   const events = byClient(concurrent)
-  const trial = await run([...plan.steps, ...events.flatMap(stepOf)])
+  const shown = await run([...plan.steps, ...events.flatMap(stepOf)])
   const isWrong = ({ records }: History) => {
     const clients = [answeredBy(records.slice(plan.steps.length), events)]
     const told = { ...evidence, concurrent: { ...concurrent, clients } }
     return oracle.judge(told, sides.profile).kind === 'mismatch'
   }
-  if (!trial) return undefined
-  const kinds = [kind, ...mismatchesOf(trial).map(({ mismatch }) => mismatch.mismatch)]
-  if (kinds.every(isOfRows)) return trial
+  if (!shown || [kind, ...shown.kinds].every(isOfRows)) return shown
   // Where the clients would have sent something else, the reference seems to be wrong, too.
-  const { reference, subject } = trial.evidence
-  return isWrong(subject) && !isWrong(reference) ? trial : undefined
+  const { reference, subject } = shown.trial.evidence
+  return isWrong(subject) && !isWrong(reference) ? shown : undefined
 }
 
 /** The first events of each client together. Who ended last comes last, because it reads what the others have written. */

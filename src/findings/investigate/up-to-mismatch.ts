@@ -2,6 +2,7 @@ import type { Evidence, History } from '../../model/history.js'
 import type { Plan } from '../../model/plan.js'
 import { mismatchesIn } from '../../model/verdict.js'
 import { judged, type Sides } from '../../trial/trial.js'
+import { isSame } from '../differences.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
 /**
@@ -16,11 +17,8 @@ export function upToMismatch(found: FoundMismatch, sides: Sides): FoundMismatch 
     return found
   const oracles = trial.verdicts.map((verdict) => verdict.oracle)
   const short = judged(cutTo(evidence, length), sides, oracles)
-  const same = mismatchesIn(oracle.judge(short.evidence, sides.profile)).find(
-    ({ mismatch: kind, stepIndex, summary }) =>
-      kind === mismatch.mismatch &&
-      stepIndex === mismatch.stepIndex &&
-      summary === mismatch.summary,
+  const same = mismatchesIn(oracle.judge(short.evidence, sides.profile)).find((one) =>
+    isSame(one, mismatch),
   )
   return same ? { trial: short, oracle, mismatch: same } : found
 }

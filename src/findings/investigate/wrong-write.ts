@@ -47,9 +47,16 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
   const { attribution } = finding
   if (!attribution || mismatch.mismatch !== 'state' || !finding.reduction?.minimal) return finding
-  const { diagnosis = RIGHT_ROWS } = attribution
+  const { plan } = trial.evidence
+  const ended = committed(trial.evidence, plan.steps.length)
+  const isOpen = ended.steps.length > plan.steps.length
+  const isAsCommitted =
+    isOpen && (await unlessCutShort(() => wrongTable(ended, search))) === undefined
+  const { diagnosis = isAsCommitted ? COMMITS_AT_END : RIGHT_ROWS } = attribution
   return { ...finding, attribution: { ...attribution, diagnosis } }
 }
+
+const COMMITS_AT_END = 'a transaction that is open when its client disconnects is committed'
 
 /** The subject may compute that query wrongly, or store what no text shows, such as the member of a UNION. */
 const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their digest differs'

@@ -1,10 +1,11 @@
 import { typeName } from '../../judge/describe.js'
+import { isOfRows } from '../../model/gravity.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
 import { type Column, isSuccess, type Outcome, type Rows } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
-import type { Mismatch, Oracle } from '../../model/verdict.js'
+import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../../model/verdict.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { maskCells } from './mask-cells.js'
 import { retyped } from './retyped.js'
@@ -27,6 +28,7 @@ export interface DifferenceMask {
  */
 export function maskDifference(evidence: Evidence, aside: DifferenceMask): readonly Evidence[] {
   const { stepIndex } = aside.mismatch
+  if (isToldIdle(aside.mismatch, evidence)) return [withoutIdle(evidence)]
   if (!aside.match && stepIndex !== undefined) return [asAgreed(evidence, stepIndex)]
   const reference = evidence.reference.records[stepIndex ?? -1]
   const subject = evidence.subject.records[stepIndex ?? -1]
@@ -35,6 +37,64 @@ export function maskDifference(evidence: Evidence, aside: DifferenceMask): reado
   if (aside.oracle.judgesSubjectAlone) return [asOnlyWay(evidence, subject)]
   if (!reference) return []
   return changesOf(reference, subject, aside).map((pair) => withPair(evidence, stepIndex, pair))
+}
+
+/**
+ * Whether the subject reports no transaction after a statement that has opened one. Either it reports none anywhere, or the
+ * transaction has not begun. Only the later steps show which, by the rows that a ROLLBACK keeps.
+ */
+function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evidence): boolean {
+  const { session, status } = evidence.subject.records[stepIndex] ?? {}
+  if (mismatch !== 'status' || status !== 'I') return false
+  const before = evidence.reference.records
+    .slice(0, stepIndex)
+    .findLast((one) => one.session === session)
+  return (before?.status ?? 'I') === 'I' && haveBothSucceeded(evidence, stepIndex)
+}
+
+function withoutIdle({ subject, ...rest }: Evidence): Evidence {
+  const records = subject.records.map((one, at) =>
+    one.status === 'I' ? { ...one, status: rest.reference.records[at]?.status } : one,
+  )
+  return { ...rest, subject: { ...subject, records } }
+}
+
+/**
+ * The evidence without the mismatches of a verdict that repeat this one. To judge a case again for each of them takes minutes, where
+ * a file has thousands of statements and each has the wrong tag.
+ */
+export function maskRepeats(evidence: Evidence, verdict: Verdict, aside: DifferenceMask): Evidence {
+  const { oracle, match, mismatch: first } = aside
+  if (match?.shows === undefined || oracle.readsLog || oracle.judgesSubjectAlone) return evidence
+  const [reference, subject] = [[...evidence.reference.records], [...evidence.subject.records]]
+  // The oracle lists no further wrong count of a table, because it may follow from the first.
+  const all =
+    first.mismatch === 'affected-rows'
+      ? subject.map((_, stepIndex) => ({ ...first, stepIndex }))
+      : mismatchesIn(verdict)
+          .slice(1)
+          .filter((one) => repeats(one, first) && !hasConsequences(one, evidence))
+  for (const mismatch of all) {
+    const { stepIndex = -1 } = mismatch
+    const [left, right] = [reference[stepIndex], subject[stepIndex]]
+    if (!left || !right) continue
+    const [pair] = changesOf(left, right, { ...aside, mismatch })
+    reference[stepIndex] = pair?.reference ?? left
+    subject[stepIndex] = pair?.subject ?? right
+  }
+  return {
+    ...evidence,
+    reference: { ...evidence.reference, records: reference },
+    subject: { ...evidence.subject, records: subject },
+  }
+}
+
+/** Of values, a mask removes only the cells that are wrong in the same way. The summary of a type names its column. */
+function repeats(one: Mismatch, first: Mismatch): boolean {
+  if (one.mismatch !== first.mismatch) return false
+  if (one.mismatch === 'type')
+    return one.reference === first.reference && one.subject === first.subject
+  return one.mismatch === 'value' || one.summary === first.summary
 }
 
 function withoutReport(evidence: Evidence, record: StepRecord, { summary }: Mismatch): Evidence {
@@ -136,6 +196,8 @@ function changedAnswers(
   }
   if (left.kind !== 'rows' || right?.kind !== 'rows') return undefined
   switch (mismatch.mismatch) {
+    case 'affected-rows':
+      return undefined
     case 'tag':
       return [left, { ...right, tag: left.tag }]
     case 'column-names':
@@ -204,11 +266,13 @@ const SAID_OTHERWISE = ['column-names', 'type', 'value', 'order', 'tag']
  * was lost, or one side has written what the other has not.
  */
 export function hasConsequences(
-  { mismatch, stepIndex }: Mismatch,
+  found: Mismatch,
   evidence: Evidence,
   { status }: Pick<Profile, 'status'> = {},
 ): boolean {
+  const { mismatch, stepIndex } = found
   if (stepIndex === undefined || SAID_OTHERWISE.includes(mismatch)) return false
+  if (isToldIdle(found, evidence)) return false
   if (mismatch === 'outcome' && haveBothSucceeded(evidence, stepIndex)) return false
   if (mismatch === 'server-report')
     return evidence.subject.records[stepIndex]?.outcomes.every(isSuccess) !== true
@@ -221,6 +285,11 @@ export function hasConsequences(
   const step = plan.steps[stepIndex]
   if (step?.kind !== 'statement' || losesConnection(evidence, stepIndex)) return true
   return mismatch !== 'error-class' && !isRead(step.statement.sql)
+}
+
+/** Whether the sides may hold other rows after a mismatch, or before it. */
+export function mayLeaveOtherRows(mismatch: Mismatch, evidence: Evidence): boolean {
+  return isOfRows(mismatch.mismatch) || hasConsequences(mismatch, evidence)
 }
 
 /**

@@ -42,3 +42,9 @@ test('whatever an endpoint describes as text, and tags as UPDATE, is one cause',
   // What a function returns says nothing about other columns.
   expect(habitMatch({ ...seen('type', 'DATE became oid 25'), uses: ['max'] })).toBeUndefined()
 })
+
+test('a count is accepted in every statement only where the rows are right', () => {
+  const count = { ...seen('affected-rows', 'fewer rows'), fault: '1 changed' }
+  expect(habitMatch(count, true)?.shows).toBe('* became 1 changed')
+  expect(habitMatch(count, false)).toBeUndefined()
+})

@@ -10,13 +10,9 @@ import { statementWithoutEffect } from '../../../src/findings/attribution/withou
 import { Findings } from '../../../src/findings/findings.js'
 import { WriteKind } from '../../../src/findings/identity/write-kind.js'
 import { wrongWriteOf } from '../../../src/findings/investigate/wrong-write.js'
-import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import { Interrupted, TargetLost } from '../../../src/model/errors.js'
 import type { StepRecord } from '../../../src/model/history.js'
-import { statementsOf } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
-import type { Oracle } from '../../../src/model/verdict.js'
-import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { judged, mismatchOf, tryPlan } from '../../../src/trial/trial.js'
 import { creationText } from '../../../workloads/ducklake-metadata/catalog/creation.js'
@@ -29,38 +25,11 @@ import {
 } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
 import { accepted } from './accepted.js'
+import { lookingOn } from './looked-into.js'
 import { FROM, Recorded } from './recorded.js'
 
 const two = twoDuckDBs('several')
-
-/** The smallest cases of all that was looked into, and the number of their causes. */
-async function lookedInto(
-  text: string,
-  lie: Lie,
-  honest: Target = two.honest,
-  oracles: readonly Oracle[] = [differential],
-  known = new KnownDifferences([]),
-) {
-  const sides = { reference: two.reference, subject: lyingTarget(honest, lie), profile: duckdb }
-  const options = {
-    ...{ settings: two.settings, oracles, known },
-    // The clock stands still, so that no reduction ends early.
-    ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
-    ...{ signal: new AbortController().signal, perturbed: async () => [], grammar: duckdbGrammar },
-  }
-  const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, options.oracles, two.settings)
-  const record = new Recorded()
-  await lookIntoCase(trial, FROM, { sides, options, record })
-  const cases = record.findings.map((one) => statementsOf(one.case.plan).map(({ sql }) => sql))
-  return {
-    cases: cases.map((texts) => texts.join('; ')),
-    causes: new Set(record.causes).size,
-    diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
-    seen: record.unfollowed,
-    writes: record.findings.map(({ write }) => write && `${write.table}: ${write.summary}`),
-    accepted: [...new Set(record.known.map(({ known }) => known.name))],
-  }
-}
+const lookedInto = lookingOn(two)
 
 /** As a server that cannot send these types, and says nothing. */
 const losesRowsOf =

@@ -47,6 +47,7 @@ export interface Observed {
   readonly stepIndex: number | undefined
   /** The step of a smallest case that leaves wrong rows. */
   readonly writeIndex?: number
+  readonly hasRightRows?: boolean
   readonly answers: readonly string[]
   readonly profile: string
   /** Whether the sides are two versions of standalone DuckDB. Then a change is accepted in all statements. */
@@ -67,7 +68,7 @@ export function knownCase(
   const { oracle, kind, types, shows, limit } = sighting
   // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
   const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
-  const everywhere = (isUpgrade && causeMatch(sighting)) || habitMatch(sighting)
+  const everywhere = (isUpgrade && causeMatch(sighting)) || habitMatch(sighting, found.hasRightRows)
   const match: KnownMatch = everywhere ?? {
     oracle,
     kinds: [kind],
@@ -98,6 +99,7 @@ export function recorded({ finding, run }: RecordedFinding): Observed | undefine
     sighting: { oracle: finding.oracle, kind, ...finding.sighting },
     stepIndex: finding.mismatch.stepIndex,
     writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
+    hasRightRows: finding.reduced?.minimal && !finding.write,
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),

@@ -1,23 +1,24 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
 import type { WindowOptions } from '../../../../src/cli/commands/replay/large-file.js'
 import { replay } from '../../../../src/cli/commands/replay/replay.js'
+import { startLab } from '../../../../src/targets/lab/lab.js'
 import { OTHER_LIBRARY } from '../../../other-library.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-windows-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Replays a file and gives the events of the run. */
-async function eventsOf(file: string, subject: string, windows?: WindowOptions) {
+async function eventsOf(file: string, subject: string, windows?: WindowOptions, mutant?: string) {
   let run = ''
   const onFolder = (name: string) => {
     run = name
   }
   const flags = { subject, out: join(folder, 'reports'), reporter: 'json', quiet: true, onFolder }
   const small = { ...windows, windowSteps: 7, pieceLength: 400 }
-  const asked = { ...flags, reduceBudget: '2s' }
+  const asked = { ...flags, mutant, reduceBudget: '2s' }
   const exitCode = await replay([file], asked, windows ? small : {})
   const lines = readFileSync(join(run, 'events.ndjson'), 'utf8').trim().split('\n')
   const events = lines.map((line) => JSON.parse(line))
@@ -105,6 +106,24 @@ test('what differs only in the end is found with the statements that wrote it', 
   expect(reduced).toContain('COPY t FROM stdin')
   expect(reduced).not.toContain('other')
 }, 300_000)
+
+test.each([
+  ['every-oid-text', 'SELECT 1;', 'type'],
+  ['status-always-idle', 'BEGIN;', 'status'],
+])(
+  '%s does not hide the wrong rows that a long file leaves',
+  async (mutant, first, kind) => {
+    const lab = await startLab({ nodes: 1, mutations: new Set(['default-as-null']) })
+    onTestFinished(() => lab.close())
+    const file = join(folder, `${mutant}.sql`)
+    const writes = 'CREATE TABLE t (k INTEGER DEFAULT 4); INSERT INTO t VALUES (DEFAULT); COMMIT;'
+    writeFileSync(file, `${first} ${writes}`)
+    const subject = `postgres://me@127.0.0.1:${lab.endpoints[0]?.port}/lab`
+    const { all } = await eventsOf(file, subject, { fromBytes: 0 }, mutant)
+    expect(all('finding-closed').map(({ mismatch }) => mismatch.mismatch)).toEqual([kind, 'state'])
+  },
+  300_000,
+)
 
 test('what does not show again is reported with its line and why, and its case can be run', async () => {
   const lines = [
