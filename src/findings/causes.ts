@@ -108,7 +108,10 @@ export class Causes {
     const symptoms = write && key.kind === 'affected-rows' ? [] : symptomsOf(key)
     const looks = [...symptoms, ...faults, ...errorsOf(key, features), sent || type]
     return (
-      this.find([finding.id, ...looks, family, computed], () => features) ??
+      this.find(
+        [finding.id, ...looks, family, family && familyOf(key), computed],
+        () => features,
+      ) ??
       this.find([write?.look, write && ANY_WRITE], () => write?.features ?? NOTHING) ??
       this.narrower(family, features)
     )

@@ -1,3 +1,4 @@
+import { ANY_STATEMENT } from '../cases/known-match-line.js'
 import type { Evidence } from '../model/history.js'
 import type { KnownMatch } from '../model/known.js'
 import type { Profile } from '../model/profile.js'
@@ -141,16 +142,18 @@ class Search {
 
   /** The evidence without a difference; undefined where what comes after it may follow from it. */
   private without(found: CaseDifference, verdict: Verdict): Evidence | undefined {
-    const { mismatch, evidence, match, key } = found
+    const { mismatch, evidence, match, key, known } = found
     const { profile } = this.options
     const times = (this.times.get(symptomOf(key)) ?? 0) + 1
     this.times.set(symptomOf(key), times)
     if (!this.mayBeOnlyCount(found) && hasConsequences(mismatch, evidence, profile))
       return undefined
     const aside = { oracle: this.oracle, mismatch, match, profile }
-    const masked = maskDifference(evidence, aside).find((one) => !isSame(this.judge(one), mismatch))
-    const isHabit = times >= REPEATS_MAX && isOfReporting(key)
-    return masked && isHabit ? maskRepeats(masked, verdict, aside) : masked
+    // What is accepted for one statement says nothing of the others.
+    const isNarrow = known !== undefined && match?.skeleton !== ANY_STATEMENT
+    const isHabit = times >= REPEATS_MAX && isOfReporting(key) && !isNarrow
+    const masks = maskDifference(isHabit ? maskRepeats(evidence, verdict, aside) : evidence, aside)
+    return masks.find((one) => !isSame(this.judge(one), mismatch))
   }
 
   /** Only the rows show whether more than a count is wrong. A count that is accepted for one statement stands for its rows, too. */

@@ -71,7 +71,9 @@ function gravity({ difference: { key, mismatch, evidence } }: WaitingDifference)
   )
   // Where a transaction does not begin, its ROLLBACK keeps the rows.
   const isNotBegun = key.kind === 'status' && right === 'T' && said === 'I'
-  return isNotBegun ? 0 : gravityOf(key.kind)
+  if (isNotBegun) return 0
+  // The wrong rows of a write say more than its count.
+  return gravityOf(key.kind) + (key.kind === 'affected-rows' ? 1 / 4 : 0)
 }
 
 function sizeOf({ difference: { mismatch, key } }: WaitingDifference): number {

@@ -3,7 +3,7 @@ import type { KnownDifferences } from '../../findings/accepted/known-differences
 import { skippedAsKnown } from '../../findings/accepted/known-events.js'
 import { Findings } from '../../findings/findings.js'
 import type { Investigation } from '../../findings/investigate/investigate.js'
-import { mayLeaveOtherRows } from '../../findings/masks/mask-difference.js'
+import { isToldIdle, mayLeaveOtherRows, withoutIdle } from '../../findings/masks/mask-difference.js'
 import { Interrupted } from '../../model/errors.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { CaseId, Plan, Step } from '../../model/plan.js'
@@ -192,7 +192,6 @@ class LongReplay {
 
   private async judge(window: Evidence, fromStep = 0): Promise<void> {
     const { sides, investigation, totals, log } = this.place
-    const { profile } = sides
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
     let trial = judged(window, sides, oracles)
     let added = 0
@@ -207,7 +206,7 @@ class LongReplay {
       verdict: inWindow(verdict, added),
     }))
     const found = mismatchesOf({ evidence, verdicts }).filter(
-      ({ mismatch: { stepIndex = fromStep } }) => stepIndex >= fromStep,
+      ({ mismatch: { stepIndex = added } }) => stepIndex - added >= fromStep,
     )
     const doubts: string[] = []
     for (const one of found) {
@@ -218,9 +217,6 @@ class LongReplay {
       if (doubt === undefined) this.place.differs?.({ ...one, evidence, line })
       else doubts.push(doubt)
     }
-    // The subject has turned out to report no transaction, which hid all steps behind the first BEGIN.
-    const idle = found.findLast(({ mismatch }) => mismatch.mismatch === 'status')?.mismatch
-    if (idle && sides.profile !== profile) return this.judge(window, (idle.stepIndex ?? 0) + 1)
     const [because] = doubts
     const isDoubtful = because !== undefined && doubts.length === found.length
     for (const { oracle, verdict } of verdicts) {
@@ -231,7 +227,10 @@ class LongReplay {
         isOfDoubt ? { kind: 'inconclusive', because, ignored } : verdict,
       )
     }
-    this.earlier.add(window, log.lines)
+    // A transaction that is not reported hides all steps behind it.
+    const idle = found.find(({ mismatch }) => isToldIdle(mismatch, evidence))?.mismatch.stepIndex
+    if (idle === undefined) this.earlier.add(window, log.lines)
+    else await this.judge(withoutIdle(window, idle - added), idle - added + 1)
   }
 
   /**

@@ -50,8 +50,8 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   const { plan } = trial.evidence
   const ended = committed(trial.evidence, plan.steps.length)
   const isOpen = ended.steps.length > plan.steps.length
-  const isAsCommitted =
-    isOpen && (await unlessCutShort(() => wrongTable(ended, search))) === undefined
+  const isRight = async () => (await wrongTable(ended, search)) === undefined
+  const isAsCommitted = isOpen && (await unlessCutShort(isRight))
   const { diagnosis = isAsCommitted ? COMMITS_AT_END : RIGHT_ROWS } = attribution
   return { ...finding, attribution: { ...attribution, diagnosis } }
 }

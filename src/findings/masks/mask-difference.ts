@@ -28,7 +28,7 @@ export interface DifferenceMask {
  */
 export function maskDifference(evidence: Evidence, aside: DifferenceMask): readonly Evidence[] {
   const { stepIndex } = aside.mismatch
-  if (isToldIdle(aside.mismatch, evidence)) return [withoutIdle(evidence)]
+  if (isToldIdle(aside.mismatch, evidence)) return [withoutIdle(evidence, stepIndex)]
   if (!aside.match && stepIndex !== undefined) return [asAgreed(evidence, stepIndex)]
   const reference = evidence.reference.records[stepIndex ?? -1]
   const subject = evidence.subject.records[stepIndex ?? -1]
@@ -43,7 +43,7 @@ export function maskDifference(evidence: Evidence, aside: DifferenceMask): reado
  * Whether the subject reports no transaction after a statement that has opened one. Either it reports none anywhere, or the
  * transaction has not begun. Only the later steps show which, by the rows that a ROLLBACK keeps.
  */
-function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evidence): boolean {
+export function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evidence): boolean {
   const { session, status } = evidence.subject.records[stepIndex] ?? {}
   if (mismatch !== 'status' || status !== 'I') return false
   const before = evidence.reference.records
@@ -52,25 +52,41 @@ function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evidence):
   return (before?.status ?? 'I') === 'I' && haveBothSucceeded(evidence, stepIndex)
 }
 
-function withoutIdle({ subject, ...rest }: Evidence): Evidence {
+/** Of a subject that reports other transactions, only the one that begins at this step is taken for reported. */
+export function withoutIdle({ subject, ...rest }: Evidence, stepIndex = -1): Evidence {
+  const right = rest.reference.records
+  const session = right[stepIndex]?.session
+  const isTold = subject.records.some(({ status = 'I' }) => status !== 'I')
+  const end = right.findIndex(
+    (one, at) => at > stepIndex && one.session === session && one.status === 'I',
+  )
+  const isMeant = (one: StepRecord, at: number) =>
+    !isTold || (one.session === session && at >= stepIndex && (end < 0 || at < end))
   const records = subject.records.map((one, at) =>
-    one.status === 'I' ? { ...one, status: rest.reference.records[at]?.status } : one,
+    one.status === 'I' && isMeant(one, at) ? { ...one, status: right[at]?.status } : one,
   )
   return { ...rest, subject: { ...subject, records } }
 }
 
 /**
- * The evidence without the mismatches of a verdict that repeat this one. To judge a case again for each of them takes minutes, where
+ * The evidence without the mismatches of a verdict that repeat its first one, which is not masked yet. To judge a case again for each of them takes minutes, where
  * a file has thousands of statements and each has the wrong tag.
  */
 export function maskRepeats(evidence: Evidence, verdict: Verdict, aside: DifferenceMask): Evidence {
   const { oracle, match, mismatch: first } = aside
   if (match?.shows === undefined || oracle.readsLog || oracle.judgesSubjectAlone) return evidence
   const [reference, subject] = [[...evidence.reference.records], [...evidence.subject.records]]
+  const countAt = (at = -1) =>
+    subject[at]?.outcomes.map((one) => one.kind === 'done' && one.affected).join()
+  const said = countAt(first.stepIndex)
   // The oracle lists no further wrong count of a table, because it may follow from the first.
   const all =
     first.mismatch === 'affected-rows'
-      ? subject.map((_, stepIndex) => ({ ...first, stepIndex }))
+      ? subject.flatMap((_, stepIndex) =>
+          stepIndex !== first.stepIndex && countAt(stepIndex) === said
+            ? { ...first, stepIndex }
+            : [],
+        )
       : mismatchesIn(verdict)
           .slice(1)
           .filter((one) => repeats(one, first) && !hasConsequences(one, evidence))

@@ -44,13 +44,14 @@ export function maskedOracle(
       }
       done.add(place)
       const aside = { oracle, mismatch: verdict, match: hit.match, profile }
-      const [next] = maskDifference(evidence, aside)
+      // Equal counts are masked together, whether they are too high or too low.
+      const isTogether = isHabit(hit) && sought.key.kind !== 'affected-rows'
+      const [next] = maskDifference(
+        isTogether ? maskRepeats(evidence, verdict, aside) : evidence,
+        aside,
+      )
       if (!next) return agree(verdict.ignored)
-      // All counts are masked together, whether they are too high or too low.
-      evidence =
-        isHabit(hit) && sought.key.kind !== 'affected-rows'
-          ? maskRepeats(next, verdict, aside)
-          : next
+      evidence = next
     }
   }
   return { ...oracle, judge }

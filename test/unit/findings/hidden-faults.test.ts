@@ -33,10 +33,12 @@ const addsTwo = () => mistakenTarget(two.honest, (sql) => sql.replace('+ 1', '+ 
 
 const UPDATE = 'CREATE TABLE t (i INTEGER); INSERT INTO t VALUES (1); UPDATE t SET i = i + 1;'
 
+const TWO_UPDATES = UPDATE.replace('UPDATE', 'UPDATE t SET i = 3; UPDATE')
+
 test.each([
   ['tag', tagsUpdate, UPDATE],
-  ['count', countsSeven, UPDATE.replace('UPDATE', 'UPDATE t SET i = 3; UPDATE')],
-  ['count, with a query behind it,', countsSeven, `${UPDATE} SELECT * FROM t;`],
+  ['count', countsSeven, TWO_UPDATES],
+  ['count, with a query behind it,', countsSeven, `${TWO_UPDATES} SELECT * FROM t;`],
 ])('a wrong %s does not hide wrong rows, and is not their cause', async (_, lie, text) => {
   const { causes, writes } = await lookedInto(text, lie, addsTwo(), ORACLES)
   expect(causes).toBe(2)
@@ -160,4 +162,25 @@ test('many wrong counts do not hide a wrong query behind them', async () => {
   const kinds = differencesIn(trial, duckdb).all.map(({ key }) => key.kind)
   expect([kinds[0], kinds.at(-1)]).toEqual(['affected-rows', 'value'])
   expect(kinds.length).toBeLessThan(100)
+})
+
+test('a count that is accepted in every statement does not hide another count behind many', async () => {
+  const text = `CREATE TABLE t AS SELECT 1 AS i; ${'UPDATE t SET i = 3;'.repeat(200)} DELETE FROM t;`
+  const countsTwo: Lie = (sql, outcome) =>
+    outcome.kind === 'done' && sql.startsWith('DELETE') ? { ...outcome, affected: 2 } : undefined
+  const subject = lyingTarget(lyingTarget(two.honest, countsTwo), countsSeven)
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
+  const known = new KnownDifferences([accepted(`${COUNT} skeleton=any shows="* became 7 changed"`)])
+  const { all } = differencesIn(trial, duckdb, known)
+  expect(all.filter((one) => !one.known).map(({ mismatch }) => mismatch.stepIndex)).toEqual([201])
+})
+
+test('a write with a wrong count and wrong rows is one finding, of its rows', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR); INSERT INTO t VALUES (1, 'a');
+INSERT OR REPLACE INTO t VALUES (1, 'b'); SELECT * FROM t;`
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace('OR REPLACE', 'OR IGNORE'))
+  const { writes } = await lookedInto(text, NO_LIE, subject, ORACLES)
+  expect(writes).toEqual([expect.stringMatching(/t: .* became /)])
 })

@@ -94,12 +94,16 @@ function afterOf({ case: { plan }, writeIndex = -1 }: Observed): Pick<KnownMatch
 export function recorded({ finding, run }: RecordedFinding): Observed | undefined {
   const kind = MISMATCH_KINDS.find((one) => one === finding.mismatch.mismatch)
   if (!finding.sighting || !run.subject || !kind) return undefined
+  const isStateJudged = run.oracles.some(
+    (one) => one.oracle === 'state' && one.agree + one.mismatch > 0,
+  )
   return {
     case: parseCase(finding.case, finding.id),
     sighting: { oracle: finding.oracle, kind, ...finding.sighting },
     stepIndex: finding.mismatch.stepIndex,
     writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
-    hasRightRows: finding.reduced?.minimal && !finding.write,
+    hasRightRows:
+      isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),
