@@ -159,7 +159,9 @@ class Search {
   /** Only the rows show whether more than a count is wrong. A count that is accepted for one statement stands for its rows, too. */
   private mayBeOnlyCount({ key, known, match }: CaseDifference): boolean {
     if (key.kind !== 'affected-rows') return false
-    return known ? match?.shows === constantFault(key) : !this.options.known.mayBecomeKnown(key)
+    return known && match
+      ? match.shows === constantFault(key)
+      : !this.options.known.mayBecomeKnown(key)
   }
 
   /**

@@ -224,12 +224,14 @@ export class Findings {
     const { difference } = waiting
     const cause = this.explaining(difference)
     if (cause !== undefined) {
-      this.record.again(cause, waiting)
+      this.again(cause, waiting)
       return true
     }
     const startedMs = this.options.nowMs()
     try {
       await this.losses.during(waiting, () => this.lookInto(waiting))
+      const found = this.explaining(difference)
+      for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
       for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
     } finally {
       this.spentMs += this.options.nowMs() - startedMs
@@ -254,10 +256,14 @@ export class Findings {
       const { difference, from } = waiting
       const cause = this.explaining(difference)
       const symptom = constantFault(difference.key) ?? symptomOf(difference.key)
-      if (cause !== undefined) this.record.again(cause, waiting)
+      if (cause !== undefined) this.again(cause, waiting)
       else if (!listed.has(symptom)) this.record.seen(difference, textOf(difference), from)
       listed.add(symptom)
     }
+  }
+
+  private again(cause: string, waiting: WaitingDifference): void {
+    for (const one of [waiting, ...(waiting.alike ?? [])]) this.record.again(cause, one)
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {

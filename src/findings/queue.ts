@@ -2,7 +2,7 @@ import { gravityOf, MAY_WAIT } from '../model/gravity.js'
 import type { CaseId } from '../model/plan.js'
 import type { Trial } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
-import { formOf, symptomOf } from './identity/difference-key.js'
+import { formOf, isOfAnyStatement, symptomOf } from './identity/difference-key.js'
 
 /** A difference that nobody has looked into yet. */
 export interface WaitingDifference {
@@ -11,7 +11,12 @@ export interface WaitingDifference {
   readonly others: readonly CaseDifference[]
   readonly trial: Trial
   readonly from: CaseId
+  /** Those of the same form that were seen while it waited. `known add` needs their answers. */
+  readonly alike?: readonly WaitingDifference[]
 }
+
+/** Each keeps its whole trial in memory. */
+const ALIKE_MAX = 50
 
 /** The differences that wait to be looked into: one for each form of statement, the one with the shortest text. */
 export class Queue {
@@ -34,9 +39,13 @@ export class Queue {
 
   /** False where one like it waits already. */
   add(one: WaitingDifference): boolean {
-    const form = formOf(one.difference.key)
+    const { key } = one.difference
+    const form = formOf(key)
     const before = this.waiting.get(form)
-    if (!before || sizeOf(one) < sizeOf(before)) this.waiting.set(form, one)
+    const { alike = [], ...last } = before ?? one
+    const [kept, other] = sizeOf(one) < sizeOf(last) ? [one, last] : [last, one]
+    const isKept = before && !isOfAnyStatement(key) && alike.length < ALIKE_MAX
+    this.waiting.set(form, { ...kept, alike: isKept ? [...alike, other] : alike })
     return before === undefined
   }
 

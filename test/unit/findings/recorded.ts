@@ -1,5 +1,5 @@
 import type { KnownOccurrence } from '../../../src/findings/accepted/known-events.js'
-import type { FindingsRecord } from '../../../src/findings/findings.js'
+import type { FindingsRecord, SeenDifference } from '../../../src/findings/findings.js'
 import type { Finding } from '../../../src/findings/investigate/finding.js'
 
 export const FROM = { workload: 'a.sql', seed: '0', index: 0 }
@@ -11,6 +11,8 @@ export class Recorded implements FindingsRecord {
   readonly known: KnownOccurrence[] = []
   readonly doubts: string[] = []
   readonly unfollowed: string[] = []
+  /** The steps of the differences that a finding explains. */
+  readonly explained: (number | undefined)[] = []
 
   finding(finding: Finding, cause: string): void {
     this.findings.push(finding)
@@ -29,5 +31,7 @@ export class Recorded implements FindingsRecord {
     this.unfollowed.push(text)
   }
 
-  again(): void {}
+  again(_id: string, { difference }: SeenDifference): void {
+    this.explained.push(difference.mismatch.stepIndex)
+  }
 }

@@ -520,3 +520,9 @@ test('a count of changed rows that is always the same is one cause, where more a
       : undefined
   expect((await lookedInto(text, alwaysOne)).causes).toBe(1)
 })
+
+test('differences of the same form as one that waits are logged, so that known add accepts them', async () => {
+  const lie = wrongCells('INTEGER', () => '7')
+  const { cases, explained } = await lookedInto('SELECT 1; SELECT 2; SELECT 3;', lie)
+  expect([cases.length, explained]).toEqual([1, [1, 2]])
+})
