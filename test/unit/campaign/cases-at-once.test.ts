@@ -32,7 +32,7 @@ const databases: Workload = {
 }
 
 /** Counts how many cases a target runs at the same time, and what each of them may see. */
-function counting(target: Target, seen: string[]): Target {
+function counting(target: Target, seen: string[], hold: Told['hold']): Target {
   const open = new Set<string>()
   return {
     ...target,
@@ -43,6 +43,7 @@ function counting(target: Target, seen: string[]): Target {
     },
     open: async (node, scope) => {
       seen.push(open.size > 1 ? 'beside others' : 'alone')
+      await hold?.()
       return target.open(node, scope)
     },
     state: (scope) => target.state(scope),
@@ -58,6 +59,8 @@ interface Told {
   /** Whether the subject is wrong only while several cases run. */
   readonly isRightAlone?: boolean
   readonly seen?: string[]
+  /** Awaited when a case has begun on the subject. */
+  readonly hold?: () => Promise<void>
   readonly onEvent?: (event: EventBody) => void
   readonly tell?: (phase: string) => void
 }
@@ -65,7 +68,7 @@ interface Told {
 async function told(
   workloads: readonly Workload[],
   lanes: number,
-  { seen = [], onEvent = () => undefined, isRightAlone = false, tell }: Told = {},
+  { seen = [], onEvent = () => undefined, isRightAlone = false, tell, hold }: Told = {},
 ) {
   const lying = lyingTarget(two.honest, (sql, outcome) =>
     outcome.kind === 'rows' && sql.startsWith('SELECT i') && outcome.rows[0]?.[0] === '2'
@@ -74,7 +77,7 @@ async function told(
   )
   const sides: Sides = {
     reference: two.reference,
-    subject: counting(lying, seen),
+    subject: counting(lying, seen, hold),
     profile: duckdb,
   }
   const events: EventBody[] = []
@@ -142,8 +145,17 @@ test('a case is reported while later ones run', async () => {
   const seen: string[] = []
   const begunBefore: number[] = []
   const constant = { ...numbers, plan: () => fc.constant(parseCase('SELECT 1;', 'n').plan) }
+  // Each case goes on when the next has begun, so the lanes take turns however the machine schedules them.
+  let release = () => {}
+  const hold = () =>
+    new Promise<void>((resolve) => {
+      release()
+      release = resolve
+      if (seen.length === 24) resolve()
+    })
   await told([constant], 2, {
     seen,
+    hold,
     onEvent: ({ type }) => type === 'case-finished' && begunBefore.push(seen.length),
   })
   expect(begunBefore).toHaveLength(24)
