@@ -222,7 +222,7 @@ class Campaign {
         return this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: true })
       }
       await this.runCase({ id, ...this.known.withoutKnownReads(plan) }, this.questionTrials)
-      // Who wants only some findings does not wait for the other questions once a grave one is there.
+      // With --max-findings a grave difference is looked into at once, because it may end the run.
       while (budget.maxFindings !== undefined && findings.isUrgent && !this.reasonToStop())
         await findings.next()
     }

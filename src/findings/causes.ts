@@ -104,7 +104,7 @@ export class Causes {
   /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
   private sameAs(traits: Traits): string | undefined {
     const { finding, key, features, family, type, sent, computed, faults, write } = traits
-    // A server that always says the same count does not leave wrong rows by that.
+    // A wrong count is not the cause of wrong rows, even where the number is the same.
     const symptoms = write && key.kind === 'affected-rows' ? [] : symptomsOf(key)
     const looks = [...symptoms, ...faults, ...errorsOf(key, features), sent || type]
     return (

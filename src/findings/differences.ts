@@ -75,7 +75,7 @@ interface SearchOptions {
   readonly asRun: Evidence
 }
 
-/** How many differences of one symptom in how the subject reports are taken from a case. Each costs a judgement of all its steps. */
+/** After this many equal differences in reporting, the rest are masked together. Each single mask costs a judgement of the whole case. */
 const REPEATS_MAX = 40
 
 class Search {
@@ -148,15 +148,15 @@ class Search {
     this.times.set(symptomOf(key), times)
     if (!this.mayBeOnlyCount(found) && hasConsequences(mismatch, evidence, profile))
       return undefined
-    const aside = { oracle: this.oracle, mismatch, match, profile }
+    const mask = { oracle: this.oracle, mismatch, match, profile }
     // What is accepted for one statement says nothing of the others.
     const isNarrow = known !== undefined && match?.skeleton !== ANY_STATEMENT
     const isHabit = times >= REPEATS_MAX && isOfReporting(key) && !isNarrow
-    const masks = maskDifference(isHabit ? maskRepeats(evidence, verdict, aside) : evidence, aside)
+    const masks = maskDifference(isHabit ? maskRepeats(evidence, verdict, mask) : evidence, mask)
     return masks.find((one) => !isSame(this.judge(one), mismatch))
   }
 
-  /** Only the rows show whether more than a count is wrong. A count that is accepted for one statement stands for its rows, too. */
+  /** Whether the steps after a wrong count are judged. They are not where it is accepted for one statement, whose rows may be wrong, too. */
   private mayBeOnlyCount({ key, known, match }: CaseDifference): boolean {
     if (key.kind !== 'affected-rows') return false
     return known && match

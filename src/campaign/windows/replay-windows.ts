@@ -227,7 +227,7 @@ class LongReplay {
         isOfDoubt ? { kind: 'inconclusive', because, ignored } : verdict,
       )
     }
-    // A transaction that is not reported hides all steps behind it.
+    // The oracle stops at a BEGIN that the subject answers as idle, so the steps after it are judged again.
     const idle = found.find(({ mismatch }) => isToldIdle(mismatch, evidence))?.mismatch.stepIndex
     if (idle === undefined) this.earlier.add(window, log.lines)
     else await this.judge(withoutIdle(window, idle - added), idle - added + 1)

@@ -3,8 +3,8 @@ import type { KnownMatch } from '../../model/known.js'
 import { constantFault, type DifferenceKey, isOfAnyStatement } from '../identity/difference-key.js'
 
 /**
- * Covers what the endpoint does with any statement, such as errors without SQLSTATE, or one count for writes that are right. A run reports it once for all statements, so
- * one acceptance has to be enough as well. Undefined for any other mismatch, and for the type of what a function returns.
+ * Covers what the endpoint does with any statement, such as errors without SQLSTATE or a wrong count with right rows. A run reports that
+ * once, so one acceptance has to be enough. Undefined for any other mismatch, and for the type of what a function returns.
  */
 export function habitMatch(
   key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'uses' | 'fault'>,

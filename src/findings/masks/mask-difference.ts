@@ -26,17 +26,17 @@ export interface DifferenceMask {
  * Copies of the evidence without a difference. There is one for each answer of the step that may have shown it; other
  * differences at this step remain. Empty where the difference cannot be removed. Later steps are not changed.
  */
-export function maskDifference(evidence: Evidence, aside: DifferenceMask): readonly Evidence[] {
-  const { stepIndex } = aside.mismatch
-  if (isToldIdle(aside.mismatch, evidence)) return [withoutIdle(evidence, stepIndex)]
-  if (!aside.match && stepIndex !== undefined) return [asAgreed(evidence, stepIndex)]
+export function maskDifference(evidence: Evidence, mask: DifferenceMask): readonly Evidence[] {
+  const { stepIndex } = mask.mismatch
+  if (isToldIdle(mask.mismatch, evidence)) return [withoutIdle(evidence, stepIndex)]
+  if (!mask.match && stepIndex !== undefined) return [asAgreed(evidence, stepIndex)]
   const reference = evidence.reference.records[stepIndex ?? -1]
   const subject = evidence.subject.records[stepIndex ?? -1]
   if (stepIndex === undefined || !subject) return []
-  if (aside.oracle.readsLog) return [withoutReport(evidence, subject, aside.mismatch)]
-  if (aside.oracle.judgesSubjectAlone) return [asOnlyWay(evidence, subject)]
+  if (mask.oracle.readsLog) return [withoutReport(evidence, subject, mask.mismatch)]
+  if (mask.oracle.judgesSubjectAlone) return [asOnlyWay(evidence, subject)]
   if (!reference) return []
-  return changesOf(reference, subject, aside).map((pair) => withPair(evidence, stepIndex, pair))
+  return changesOf(reference, subject, mask).map((pair) => withPair(evidence, stepIndex, pair))
 }
 
 /**
@@ -52,7 +52,7 @@ export function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evi
   return (before?.status ?? 'I') === 'I' && haveBothSucceeded(evidence, stepIndex)
 }
 
-/** Of a subject that reports other transactions, only the one that begins at this step is taken for reported. */
+/** Replaces each idle status by the reference's. If the subject reports other transactions, only in the one that begins at this step. */
 export function withoutIdle({ subject, ...rest }: Evidence, stepIndex = -1): Evidence {
   const right = rest.reference.records
   const session = right[stepIndex]?.session
@@ -69,11 +69,11 @@ export function withoutIdle({ subject, ...rest }: Evidence, stepIndex = -1): Evi
 }
 
 /**
- * The evidence without the mismatches of a verdict that repeat its first one, which is not masked yet. To judge a case again for each of them takes minutes, where
- * a file has thousands of statements and each has the wrong tag.
+ * Masks the mismatches of a verdict that repeat its first one; the caller masks the first. One judgement for each of them would take
+ * minutes in a file with thousands of wrong tags.
  */
-export function maskRepeats(evidence: Evidence, verdict: Verdict, aside: DifferenceMask): Evidence {
-  const { oracle, match, mismatch: first } = aside
+export function maskRepeats(evidence: Evidence, verdict: Verdict, mask: DifferenceMask): Evidence {
+  const { oracle, match, mismatch: first } = mask
   if (match?.shows === undefined || oracle.readsLog || oracle.judgesSubjectAlone) return evidence
   const [reference, subject] = [[...evidence.reference.records], [...evidence.subject.records]]
   const countAt = (at = -1) =>
@@ -94,7 +94,7 @@ export function maskRepeats(evidence: Evidence, verdict: Verdict, aside: Differe
     const { stepIndex = -1 } = mismatch
     const [left, right] = [reference[stepIndex], subject[stepIndex]]
     if (!left || !right) continue
-    const [pair] = changesOf(left, right, { ...aside, mismatch })
+    const [pair] = changesOf(left, right, { ...mask, mismatch })
     reference[stepIndex] = pair?.reference ?? left
     subject[stepIndex] = pair?.subject ?? right
   }
@@ -167,9 +167,9 @@ export function withoutName(plan: Plan, stepIndex: number): Plan {
 function changesOf(
   reference: StepRecord,
   subject: StepRecord,
-  aside: DifferenceMask,
+  mask: DifferenceMask,
 ): readonly Pair[] {
-  const { mismatch } = aside
+  const { mismatch } = mask
   switch (mismatch.mismatch) {
     case 'status':
       return [{ reference, subject: { ...subject, status: reference.status } }]
@@ -185,7 +185,7 @@ function changesOf(
       return []
     default:
       return reference.outcomes.flatMap((left, answer) => {
-        const changed = changedAnswers(left, subject.outcomes[answer], aside)
+        const changed = changedAnswers(left, subject.outcomes[answer], mask)
         return changed ? [inPlace({ reference, subject }, answer, changed)] : []
       })
   }

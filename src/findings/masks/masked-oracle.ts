@@ -43,12 +43,12 @@ export function maskedOracle(
         return verdict
       }
       done.add(place)
-      const aside = { oracle, mismatch: verdict, match: hit.match, profile }
+      const mask = { oracle, mismatch: verdict, match: hit.match, profile }
       // Equal counts are masked together, whether they are too high or too low.
       const isTogether = isHabit(hit) && sought.key.kind !== 'affected-rows'
       const [next] = maskDifference(
-        isTogether ? maskRepeats(evidence, verdict, aside) : evidence,
-        aside,
+        isTogether ? maskRepeats(evidence, verdict, mask) : evidence,
+        mask,
       )
       if (!next) return agree(verdict.ignored)
       evidence = next

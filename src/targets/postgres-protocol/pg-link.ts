@@ -34,7 +34,7 @@ class StatementTimers {
     this.after(intervalMs, () => this.cancelEvery(intervalMs))
   }
 
-  /** When this returns, no cancel request is under way that could hit the next statement, if there can be one. */
+  /** Waits for the cancel requests, so that none hits the next statement. A closed connection has no next statement. */
   async stop(isConnected: boolean): Promise<void> {
     for (const timer of this.timers) clearTimeout(timer)
     if (isConnected && this.requests.length > 0) await Promise.all(this.requests)
