@@ -1,5 +1,6 @@
-import type { Plan } from '../../model/plan.js'
+import { type Plan, planOfStatements } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
+import { statement } from '../../model/statement.js'
 import { tableOfStep, withColumns } from '../../reduce/inside/columns.js'
 import type { CreatedColumn } from '../../reduce/inside/shapes.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
@@ -43,33 +44,35 @@ export class StoredTypes {
   }
 
   /**
-   * Finds out which types made a CREATE TABLE or an INSERT fail. It runs the statement with a single column, once for
-   * each type. True where some of the types are refused and others are not.
+   * Finds out which types made a CREATE TABLE or an INSERT fail. It runs the statement with a single column, once for each type.
+   * `isRefused` gives undefined where the reference fails, too. True where some of the types are refused and another is taken.
    */
   async learn(
     { plan, stepIndex, grammar }: { plan: Plan; stepIndex: number; grammar: Grammar },
-    isRefused: (plan: Plan) => Promise<boolean>,
+    isRefused: (plan: Plan) => Promise<boolean | undefined>,
   ): Promise<boolean> {
     const table = tableOfStep(plan, stepIndex, grammar)
-    const types = new Set(table?.columns.map(({ type }) => type))
-    if (!table || types.size < 2) return false
-    const steps = [...new Set([table.stepIndex, stepIndex])].flatMap((at) => plan.steps[at] ?? [])
+    const types = [...new Set(table?.columns.map(({ type }) => type))]
+    if (!table || types.length < 2) return false
+    const steps = [table.stepIndex, stepIndex].flatMap((at) => plan.steps[at] ?? [])
     const isRefusedAlone = (type: string) => {
+      // Without its constraints and its delivery, for which a CREATE TABLE may be refused as well.
+      if (stepIndex === table.stepIndex)
+        return isRefused(planOfStatements([statement(`CREATE TABLE t (c ${type})`)]))
       const column = table.columns.find((one) => one.type === type)
       return isRefused(
         withColumns({ ...plan, steps }, ({ name }) => name === column?.name, grammar),
       )
     }
     const refused: string[] = []
-    const open = [...types].filter((type) => !this.taken.has(type) && !this.refused.has(type))
-    for (const type of open) {
-      if (await isRefusedAlone(type)) refused.push(type)
-      else this.taken.add(type)
+    for (const type of types.filter((one) => !this.taken.has(one) && !this.refused.has(one))) {
+      const answer = await isRefusedAlone(type)
+      if (answer) refused.push(type)
+      else if (answer === false) this.taken.add(type)
     }
-    if (refused.length === 0 || refused.length === types.size) return false
-    // Where nothing is taken now, not even a type that was taken before, the types are not the reason.
-    const before = [...types].find((type) => this.taken.has(type))
-    if (refused.length === open.length && before !== undefined && (await isRefusedAlone(before)))
+    // Where this statement fails also with a type that is stored, the types are not the reason.
+    const stored = types.find((type) => this.taken.has(type))
+    if (refused.length === 0 || stored === undefined || (await isRefusedAlone(stored)) !== false)
       return false
     for (const type of refused)
       this.refused.set(type, `the endpoint does not store the type ${type}`)

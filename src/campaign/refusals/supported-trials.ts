@@ -1,4 +1,5 @@
 import type { StepRecord } from '../../model/history.js'
+import { isSuccess } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import type { CountedReason } from '../../report/events.js'
@@ -83,7 +84,9 @@ export class SupportedTrials {
     const quiet = { ...settings, onLost: undefined, onCut: undefined }
     return refusals.stored.learn({ plan, stepIndex, grammar }, async (alone) => {
       const trial = await this.running.untilReached(() => tryPlan(alone, sides, [], quiet))
-      return alone.steps.some((_, index) => isRefusedAt(trial.evidence, index))
+      if (alone.steps.some((_, index) => isRefusedAt(trial.evidence, index))) return true
+      const answers = trial.evidence.subject.records.flatMap(({ outcomes }) => outcomes)
+      return answers.every(isSuccess) ? false : undefined
     })
   }
 

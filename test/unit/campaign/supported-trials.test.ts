@@ -92,6 +92,21 @@ SELECT a FROM t;`
     expect((await run(sql)).sent).toHaveLength(3)
   })
 
+  test.each([
+    ['a constraint', /PRIMARY KEY/, 'CREATE TABLE t (a INTEGER PRIMARY KEY, b DATE);'],
+    [
+      'a statement that the reference refuses with another column',
+      /^INSERT/,
+      `CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t (a INTEGER, b mood);
+      INSERT INTO t VALUES (1, 'ok');`,
+    ],
+  ])('is not a type where it is %s', async (_, refused, sql) => {
+    const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'not yet' }
+    const { reasons } = await refusing(refused, answer)(sql)
+    expect(reasons).not.toEqual([])
+    expect(reasons.join()).not.toContain('does not store')
+  })
+
   test('is a whole delivery once that has cost three connections', async () => {
     const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
     const run = telling((sql, _outcome, { delivery } = statement('')) =>
