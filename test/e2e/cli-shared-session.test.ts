@@ -51,7 +51,7 @@ const UNENDED = {
   'open.sql': 'CREATE TABLE t (i INTEGER);\nBEGIN;\nINSERT INTO t VALUES (1);\n',
 }
 
-test.each(MANNERS)(
+test.each([...MANNERS, 'has a status for each client'] as const)(
   'transactions that sessions leave open are ended on a server that %s',
   TIMEOUT,
   async (manner) => {
@@ -66,6 +66,30 @@ test.each(MANNERS)(
     const left =
       "SELECT schema_name FROM information_schema.schemata WHERE schema_name LIKE 'gold%'"
     expect(await ask(server, left)).toEqual([])
+  },
+)
+
+const SETTINGS =
+  "SELECT current_setting('search_path') AS path, current_setting('TimeZone') AS zone"
+
+test.each(MANNERS)(
+  'the database and time zone of all clients are set back on a server that %s',
+  TIMEOUT,
+  async (manner) => {
+    const server = await sharedServer(manner)
+    for (const sql of ["ATTACH ':memory:' AS shop", 'USE shop', "SET TimeZone = 'Asia/Tokyo'"])
+      await ask(server, sql)
+    const place = newPlace()
+    // The ROLLBACK detaches the database that all clients are in.
+    const text = "BEGIN;\nATTACH ':memory:' AS crm;\nUSE crm;\nROLLBACK;\n"
+    writeFileSync(join(place.folder, 'use.sql'), text)
+    const { stdout } = await goldeneye(place, ['replay', 'use.sql', '--subject', server.url])
+    expect(
+      server.sent.filter(({ sql }) => /^USE goldeneye_/.test(sql)),
+      stdout,
+    ).not.toEqual([])
+    expect(await ask(server, SETTINGS)).toEqual([{ path: 'shop.main', zone: 'Asia/Tokyo' }])
+    expect(await ask(server, "FROM duckdb_schemas() WHERE schema_name LIKE 'gold%'")).toEqual([])
   },
 )
 

@@ -6,8 +6,8 @@ import { openLocalEngine } from '../../src/targets/lab/local-engine.js'
 import { startPgServer } from '../../src/targets/lab/pgwire/server.js'
 import { ProtocolError } from '../../src/wire/server/protocol-error.js'
 
-/** How such a server answers a statement that fails. */
-export type ErrorManner = 'reports errors' | 'closes at errors'
+/** How such a server answers a statement that fails, and to whom it reports a transaction. */
+export type ErrorManner = 'reports errors' | 'closes at errors' | 'has a status for each client'
 
 export interface SharedServer {
   readonly url: string
@@ -50,6 +50,7 @@ interface Sharing {
 function sessionOn(only: EngineSession, { manner, sent, inTurn }: Sharing): EngineSession {
   const closes = manner === 'closes at errors'
   let running = 0
+  let isTold = manner === 'reports errors'
   const run = <T>(act: () => Promise<T>): Promise<T> =>
     inTurn(async () => {
       running += 1
@@ -66,9 +67,10 @@ function sessionOn(only: EngineSession, { manner, sent, inTurn }: Sharing): Engi
     describe: (sql, types) => run(() => only.describe(sql, types)),
     execute: (sql, parameters) => {
       sent.push({ sql, atMs: Date.now() })
+      isTold ||= !closes && /^\s*BEGIN/i.test(sql)
       return run(() => only.execute(sql, parameters))
     },
-    status: () => (closes ? 'I' : only.status()),
+    status: () => (isTold ? only.status() : 'I'),
     cancel: () => (running > 0 ? only.cancel() : undefined),
     close: async () => undefined,
   }

@@ -18,7 +18,7 @@ import {
 import {
   abandonedTransaction,
   rollBackShared,
-} from '../../targets/postgres-protocol/shared-transaction.js'
+} from '../../targets/postgres-protocol/shared-session.js'
 import { type CleaningRules, type CleanupDecision, fateOf } from '../../targets/to-clean.js'
 import { EXIT } from '../exit.js'
 import { printLine } from '../output/lines.js'

@@ -8,7 +8,12 @@ import { openingsOf } from './connection/openings.js'
 import { crashOfDatabase, earlierCrashIn } from './invalidated.js'
 import { PgLink, type RunLimits } from './pg-link.js'
 import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
-import { rollBackShared, sharedTransaction } from './shared-transaction.js'
+import {
+  noteSettings,
+  restoreSettings,
+  rollBackShared,
+  sharedTransaction,
+} from './shared-session.js'
 
 /** The time limit for this program's own statements. */
 const OWN_TIMEOUT_MS = 30_000
@@ -33,6 +38,8 @@ export class PgNode {
   private isNarrow_ = false
   /** The connections that others got from here, until their transactions have ended. */
   private readonly given = new Set<PgLink>()
+  /** Whether a session has ended that may have left all clients in a database of its case. */
+  private mayBeMoved = false
   /** Set after a statement that was not answered. */
   private silent: { readonly outcome: Outcome; readonly untilMs: number } | undefined
   readonly limits: RunLimits
@@ -91,7 +98,11 @@ export class PgNode {
 
   private async connectBesideOwn(startup: ConnectionSettings['startup']): Promise<PgLink> {
     const isBeside = this.link !== undefined && this.link.death === undefined
-    if (!isBeside) return this.setUp(await this.opened({ startup }))
+    if (!isBeside) {
+      const link = await this.opened({ startup })
+      await noteSettings(this.settings, link)
+      return this.setUp(link.death === undefined ? link : await this.opened({ startup }))
+    }
     if (!this.isNarrow_) {
       try {
         return await this.setUp(await this.opened({ startup, timeoutMs: BESIDE_TIMEOUT_MS }))
@@ -126,12 +137,19 @@ export class PgNode {
   private async endLeft(): Promise<void> {
     const gone = [...this.given].filter(({ death }) => death !== undefined)
     for (const link of gone) this.given.delete(link)
-    const left = gone.filter(({ transaction }) => transaction.isOpen)
-    if (left.length === 0) return
+    this.mayBeMoved ||= gone.some(({ transaction }) => transaction.hasSentUse)
+    if (!gone.some(({ transaction }) => transaction.isOpen)) return
     if (this.isNarrow_) await this.link?.close()
-    const isReported = left.some(({ transaction }) => transaction.isReported)
-    const { kind } = await sharedTransaction(this.settings, isReported)
+    const { kind } = await sharedTransaction(this.settings)
     if (kind !== 'none') await rollBackShared(this.settings)
+  }
+
+  /** Not for the sessions of a case: that one of them finds the database of another is a fault, and must show. */
+  private async moveBack(): Promise<void> {
+    if (!this.mayBeMoved) return
+    this.mayBeMoved = false
+    if (this.isNarrow_) await this.link?.close()
+    await restoreSettings(this.settings, false)
   }
 
   /** Where clients share sessions, an aborted transaction refuses every new client. Each attempt ends another one. */
@@ -194,6 +212,7 @@ export class PgNode {
   private async ask(sql: string): Promise<Outcome> {
     try {
       await this.endLeft()
+      await this.moveBack()
       const link = await this.connected()
       const outcome = await link.query(sql, this.limits)
       const crash = await crashOfDatabase(outcome, (next) => link.query(next, this.limits))
@@ -226,6 +245,7 @@ export class PgNode {
     this.closing.abort()
     await this.opening?.catch(() => undefined)
     await this.endLeft()
+    await restoreSettings(this.settings, true)
   }
 }
 

@@ -5,14 +5,16 @@ import type { WireReply } from './connection/script.js'
 
 const MAY_MATTER = /\b(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\b/i
 
-/** Follows the statements of one connection, to know whether a transaction was open when the connection ended. */
+/** Follows the statements of one connection, to know what it may have left behind when it ended. */
 export class TransactionWatch {
   /** Whether a transaction may be open. Some endpoints never say so, and a lost answer says nothing. */
   isOpen = false
-  /** Whether the endpoint has ever said that one is open. Then it can be asked. */
-  isReported = false
+  hasSentUse = false
+  /** Whether the endpoint has ever said that one is open. Then its status counts. */
+  private isReported = false
 
   after(text: string, { outcomes, status }: WireReply): void {
+    this.hasSentUse ||= /\bUSE\b/i.test(text)
     if (status === 'T' || status === 'E') {
       this.isOpen = true
       this.isReported = true

@@ -1,9 +1,11 @@
 import { isSuccess, type Outcome } from '../../model/outcome.js'
+import { quoteString } from '../../sql/identifiers.js'
 import { firstCell } from '../first-cell.js'
+import { OWN_PREFIX } from '../own-names.js'
 import { askUntil } from './agreement.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
-import type { ConnectionSettings } from './settings/connection-settings.js'
+import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
 
 /** For the connection and all that is asked on it: the time of the run may be over by now. */
 const LOOK_MS_MAX = 2_000
@@ -16,15 +18,11 @@ export type SharedTransaction =
   | { readonly kind: 'none' | 'aborted' }
   | { readonly kind: 'open'; readonly number: string | undefined }
 
-/** `isReported`: the endpoint is known to say when a transaction is open. */
-export async function sharedTransaction(
-  settings: ConnectionSettings,
-  isReported = false,
-): Promise<SharedTransaction> {
+/** The status alone does not tell, because a server may keep one for each client. */
+export async function sharedTransaction(settings: ConnectionSettings): Promise<SharedTransaction> {
   const seen = await onNewLink(settings, async (link): Promise<SharedTransaction> => {
     const { outcomes, status } = await link.run(simple('SELECT 1'), LIMITS)
     if (status === 'E' || !outcomes.every(isSuccess)) return { kind: 'aborted' }
-    if (status !== 'T' && isReported) return { kind: 'none' }
     const [number, next] = [await link.query(NUMBER, LIMITS), await link.query(NUMBER, LIMITS)]
     const isSame = firstCell(number) !== undefined && firstCell(number) === firstCell(next)
     return status === 'T' || isSame ? { kind: 'open', number: firstCell(number) } : { kind: 'none' }
@@ -47,6 +45,53 @@ export async function abandonedTransaction(
   const isOther = (next: SharedTransaction) => next.kind !== 'open' || next.number !== number
   const last = await askUntil(() => sharedTransaction(settings), isOther)
   return last.kind === 'open' && isOther(last) ? 'none' : last.kind
+}
+
+/** The two settings that every session of goldeneye changes, as the first connection to an endpoint has found them. */
+interface FoundSettings {
+  readonly path: string | undefined
+  readonly zone: string | undefined
+  /** Whether a new client has ever found goldeneye's search path. Then all clients share the settings. */
+  isShared?: true
+}
+
+/** By address, because a later connection may find what goldeneye has set. */
+const FOUND = new Map<string, FoundSettings>()
+
+/** Reads the settings before goldeneye changes any. A server may close the connection at that. */
+export async function noteSettings(settings: ConnectionSettings, link: PgLink): Promise<void> {
+  const address = addressOf(settings)
+  if (FOUND.has(address)) return
+  const path = await settingOf('search_path', link)
+  const zone = path === undefined ? undefined : await settingOf('TimeZone', link)
+  // A killed run may have left its own.
+  if (!FOUND.has(address)) FOUND.set(address, { path: isOwn(path) ? '' : path, zone })
+}
+
+/** Sets the search path back where all clients share it. The time zone is needed until the end. */
+export async function restoreSettings(settings: ConnectionSettings, isEnd: boolean): Promise<void> {
+  const found = FOUND.get(addressOf(settings))
+  if (found?.path === undefined) return
+  const { path, zone } = found
+  await onNewLink(settings, async (link) => {
+    if (isOwn(await settingOf('search_path', link))) {
+      found.isShared = true
+      await link.query(`SET search_path = ${quoteString(path)}`, LIMITS)
+    }
+    if (isEnd && found.isShared && zone)
+      await link.query(`SET TimeZone = ${quoteString(zone)}`, LIMITS)
+  })
+}
+
+function isOwn(path: string | undefined): boolean {
+  return path?.includes(OWN_PREFIX) === true
+}
+
+/** Without its catalog, DuckDB finds no function once the default database is detached. */
+async function settingOf(name: string, link: PgLink): Promise<string | undefined> {
+  const answer = await link.query(`SELECT system.main.current_setting('${name}')`, LIMITS)
+  // Some endpoints send an empty text as NULL.
+  return answer.kind === 'rows' ? (firstCell(answer) ?? '') : undefined
 }
 
 const LIMITS = { timeoutMs: LOOK_MS_MAX, cancelGraceMs: 0 }
