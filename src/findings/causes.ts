@@ -13,6 +13,7 @@ import type { Finding } from './investigate/finding.js'
 import {
   alwaysOf,
   atSight,
+  behindClientsOf,
   computedOf,
   divergenceOf,
   errorsOf,
@@ -123,8 +124,9 @@ export class Causes {
    * every time.
    */
   private behind({ finding, key, features }: Traits, first: DifferenceKey): string | undefined {
-    if (!finding.reduction) return undefined
     const { plan } = finding.case
+    const ofClients = this.find(behindClientsOf(plan), () => NOTHING)
+    if (ofClients !== undefined || !finding.reduction) return ofClients
     const before = () => featuresOfCase({ ...plan, steps: plan.steps.slice(0, -1) })
     const upstream = this.find(upstreamOf(plan, key, finding.reduction.minimal), before)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream

@@ -23,6 +23,7 @@ import { Investigator, type InvestigatorPlace, type WrongWrite } from './investi
 import { firstLate, lateAnswers } from './late-answers.js'
 import { familyOf, OF_CONTENTS } from './looks.js'
 import { Losses } from './losses.js'
+import { tellsStatus } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
 import { recordedCauses } from './recorded-causes.js'
 
@@ -76,7 +77,8 @@ export class Findings {
   private readonly losses: Losses
   private spentMs = 0
   private lateId: string | undefined
-  private idleId: string | undefined
+  /** Whether the subject has ever reported a transaction. */
+  private isStatusTold = false
 
   constructor(
     private readonly sides: LearningSides,
@@ -132,6 +134,7 @@ export class Findings {
     from: CaseId,
     isFurther = false,
   ): Promise<{ readonly trial: Trial; readonly blockedAt: number | undefined }> {
+    this.isStatusTold ||= tellsStatus(asRun.evidence.subject)
     const trial = await this.withoutUnrepeated(asRun)
     const { all, blockedAt } = this.differencesIn(trial)
     const lateFrom = await this.lateFrom(all, trial, from)
@@ -353,18 +356,10 @@ export class Findings {
     return this.options.isFile ? undefined : from
   }
 
-  /**
-   * A server that reports no transaction while one is open says nothing about its transactions. Another wrong state that was seen
-   * by then is looked into first, because it has another cause.
-   */
+  /** The status of a server that never reports a transaction is not compared any more. Any other may have more wrong ones. */
   private learn({ key }: CaseDifference, cause: string): void {
-    if (key.kind !== 'status') return
-    const isOther = ({ kind, shows }: DifferenceKey) =>
-      kind === 'status' && !shows.endsWith('(idle)')
-    if (!isOther(key)) this.idleId ??= cause
-    const mustWait = !isOther(key) && this.queue.all.some((one) => isOther(one.difference.key))
-    if (this.idleId === undefined || mustWait) return
-    this.causes.addKind('status', this.idleId)
+    if (key.kind !== 'status' || this.isStatusTold) return
+    this.causes.addKind('status', cause)
     this.sides.profile = { ...this.sides.profile, status: 'untold' }
   }
 }

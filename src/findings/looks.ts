@@ -2,6 +2,7 @@ import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import { splitStatements } from '../sql/split.js'
+import { CONNECTION_FAULTS } from './attribution/connection-faults.js'
 import { UNSENT } from './attribution/votes.js'
 import {
   constantFault,
@@ -110,8 +111,22 @@ export const UNREDUCED = 'unreduced'
 
 /** What the server does wrong, as far as a smallest case says more than its features. */
 export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
-  const diagnosed = diagnosis === UNSENT ? unsent(plan, key) : diagnosis
-  return [diagnosed, ...valueFaults(plan, key), ...specialValuesOf(plan, key)]
+  const diagnosed =
+    diagnosis === UNSENT ? unsent(plan, key) : diagnosis?.replace('START TRANSACTION', 'BEGIN')
+  const isNotBegun = key.shows === NOT_BEGUN && plan.steps.length === 1
+  return [
+    diagnosed,
+    isNotBegun && 'an earlier BEGIN has no effect',
+    ...valueFaults(plan, key),
+    ...specialValuesOf(plan, key),
+  ]
+}
+
+const NOT_BEGUN = 'T (open) became I (idle)'
+
+/** Where sessions have no connection of their own, whatever clients do at the same time may go wrong. */
+export function behindClientsOf({ clients }: Plan): readonly Look[] {
+  return clients ? CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis) : []
 }
 
 /** Values that take code of their own, in any type that has them and inside of any list. */
@@ -120,7 +135,7 @@ function specialValuesOf(plan: Plan, key: DifferenceKey): readonly Look[] {
   const { sql = '' } = statementsOf(plan)[0] ?? {}
   const quoted = sql.slice(sql.indexOf("'") + 1, sql.lastIndexOf("'") + 1).toLowerCase()
   // A list that was not reduced may have a NULL beside the value that matters.
-  const words = quoted.match(/\b(?:inf|infinity|nan)\b/g) ?? quoted.match(/\bnull\b/) ?? []
+  const words = quoted.match(/\b(?:inf|infinity|nan|24:00:00)\b/g) ?? quoted.match(/\bnull\b/) ?? []
   return words.map((word) => `the value ${word}`)
 }
 
@@ -165,6 +180,7 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
   const isBinary = (isAsked || fault?.startsWith('bytes ')) && shows.endsWith('no value')
   const binary = isBinary && 'unreadable in binary'
+  const raw = (shows.endsWith('not UTF-8') || RAW.test(fault ?? '')) && 'raw bytes as text'
   if (!selectsValue(plan, key)) return [binary]
   if (isUnsent(plan, key)) return [unsent(plan, key)]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
@@ -172,8 +188,11 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const type = `type: ${deliveryOf(plan)} ${name.replace(/\[.*/, '[]')}`
   const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
   const manner = mannerOf(key)
-  return [binary || (manner && `${manner}, alone`), isMistaken && type]
+  return [binary || (manner && `${manner}, alone`), isMistaken && type, raw]
 }
+
+/** No text of a value begins with a control character, also not in a list. */
+const RAW = /^\W?\p{Cc}/u
 
 /** A server has one way to fail at what it cannot send. It may have another for prepared statements, and for COPY. */
 function unsent(plan: Plan, { kind }: DifferenceKey): Look {

@@ -74,13 +74,7 @@ export class Queue {
   }
 }
 
-function gravity({ difference: { key, mismatch, evidence } }: WaitingDifference): number {
-  const [right, said] = [evidence.reference, evidence.subject].map(
-    ({ records }) => records[mismatch.stepIndex ?? -1]?.status,
-  )
-  // Where a transaction does not begin, its ROLLBACK keeps the rows.
-  const isNotBegun = key.kind === 'status' && right === 'T' && said === 'I'
-  if (isNotBegun) return 0
+function gravity({ difference: { key } }: WaitingDifference): number {
   // The wrong rows of a write say more than its count.
   return gravityOf(key.kind) + (key.kind === 'affected-rows' ? 1 / 4 : 0)
 }

@@ -1,4 +1,4 @@
-import type { Statement } from './statement.js'
+import { type Statement, statement } from './statement.js'
 
 /**
  * The node of a cluster on which a session runs. `leader`: the node that takes writes. `follower`: another node; where
@@ -66,6 +66,20 @@ export function planOfStatements(statements: readonly Statement[]): Plan {
     (statement): Step => ({ kind: 'statement', session: 'a', statement }),
   )
   return { sessions: [{ name: 'a', node: 'any' }], steps, features: [] }
+}
+
+/** A plan in which sessions take turns on the node that takes writes, where each sees at once what another has committed. */
+export function planOfSessions(turns: readonly (readonly [session: string, sql: string])[]): Plan {
+  const names = [...new Set(turns.map(([session]) => session))]
+  return {
+    sessions: names.map((name) => ({ name, node: 'leader' })),
+    steps: turns.map(([session, sql]) => ({
+      kind: 'statement',
+      session,
+      statement: statement(sql),
+    })),
+    features: [],
+  }
 }
 
 export function statementsOf(plan: Plan): readonly Statement[] {

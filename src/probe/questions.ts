@@ -1,4 +1,5 @@
-import { type Plan, planOfStatements } from '../model/plan.js'
+import { SHARED_CONNECTION } from '../findings/attribution/connection-faults.js'
+import { type Plan, planOfSessions, planOfStatements } from '../model/plan.js'
 import type { Capability } from '../model/profile.js'
 import { type Statement, statement } from '../model/statement.js'
 import { CHANGES } from './contract/changes.js'
@@ -12,7 +13,7 @@ import { PROBED_TYPES } from './values/types.js'
 /** The most questions of one plan. They only read, so none depends on another. */
 const TOGETHER_MAX = 60
 
-/** The values of each type that are asked for: the ordinary one, and the first of those that are often handled wrongly. */
+/** The values of each type that come first: the ordinary one, and the first of those that are often handled wrongly. */
 const VALUES_OF_TYPE = 3
 
 /**
@@ -28,14 +29,17 @@ export function questionPlans(
     ...together(typeQuestions()),
     ...together(asked(CLAUSES).map(({ sql }) => statement(sql))),
   ]
-  if (!has('schemas') || !hasReference) return [planOfStatements(WAYS), ...reads]
+  const last = together(furtherValues())
+  if (!has('schemas') || !hasReference) return [planOfStatements(WAYS), ...reads, ...last]
   return [
     planOfStatements(WAYS),
     ...TRANSACTIONS.map((texts) => planOfStatements(texts.map((sql) => statement(sql)))),
+    ...(has('multi-session') && has('transactions') ? TWO_SESSIONS : []),
     planOfStatements(COPY_IN),
     planOfStatements(PREPARED),
     ...reads,
     ...[SESSIONS, CHANGES, DEFINITIONS].flatMap(asked).map(planOfExample),
+    ...last,
   ]
 }
 
@@ -77,6 +81,28 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
   [TABLE, 'START TRANSACTION', "INSERT INTO t VALUES (3, 'c')", 'ROLLBACK', ROWS],
 ]
 
+/** What one session does must not reach another too early, or at all. */
+const TWO_SESSIONS: readonly Plan[] = [
+  SHARED_CONNECTION.question,
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'BEGIN'],
+    ['a', 'INSERT INTO t (i) VALUES (1)'],
+    ['b', ROWS],
+    ['a', 'COMMIT'],
+    ['b', ROWS],
+  ]),
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'BEGIN'],
+    ['a', ROWS],
+    ['b', 'INSERT INTO t (i) VALUES (1)'],
+    ['a', ROWS],
+    ['a', 'COMMIT'],
+    ['a', ROWS],
+  ]),
+]
+
 const COPY_IN: readonly Statement[] = [
   statement(TABLE),
   statement('COPY t FROM STDIN', { copyData: { text: '7\tx\n8\t\\N\n' } }),
@@ -105,6 +131,15 @@ function typeQuestions(): readonly Statement[] {
       ...others.map((sql) => statement(sql)),
     ]
   })
+}
+
+/** The further lists have all boundary values at once, so they are not small. */
+function furtherValues(): readonly Statement[] {
+  return PROBED_TYPES.filter(({ type }) => type.id !== 'LIST').flatMap(({ type, edges }) =>
+    edges
+      .slice(VALUES_OF_TYPE)
+      .map((value) => statement(`SELECT ${literal(value, type, 'duckdb')} AS v`)),
+  )
 }
 
 function asked(examples: FeatureExamples): readonly FeatureExample[] {

@@ -3,14 +3,14 @@ import type { History } from '../../model/history.js'
 import type { Plan } from '../../model/plan.js'
 import type { Target } from '../../model/target.js'
 import { isAbsent } from '../../targets/absent.js'
-import { isCutShort } from '../../trial/cut-short.js'
+import { isCutShort, unlessCutShort } from '../../trial/cut-short.js'
 import { execute, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
+import { diagnosisOf } from './diagnosis.js'
 import { inSubquery, onSingleNodes, otherDeliveries, type PlanVariant } from './plan-variants.js'
 import type { ReferenceVariant } from './reference-stability.js'
 import { type Attribution, type AttributionRun, decide, rightAsText, UNSENT } from './votes.js'
-import { statementWithoutEffect } from './without-effect.js'
 
 const SUBJECT_VOTES = 2
 
@@ -51,7 +51,10 @@ export async function attribute(
   if (mismatch !== 'value' && mismatch !== 'type' && rightAsText(votes))
     return { ...decided, diagnosis: UNSENT }
   if (accused.isFlaky) return decided
-  return { ...decided, diagnosis: await statementWithoutEffect(accused, sides, voting.settings) }
+  return {
+    ...decided,
+    diagnosis: await unlessCutShort(() => diagnosisOf(accused, sides, voting.settings)),
+  }
 }
 
 interface Ballot extends Pick<AttributionRun, 'voter' | 'about'> {

@@ -1,6 +1,6 @@
 import { typeName } from '../../judge/describe.js'
 import { isOfRows } from '../../model/gravity.js'
-import type { Evidence, StepRecord } from '../../model/history.js'
+import type { Evidence, History, StepRecord } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
 import { type Column, isSuccess, type Outcome, type Rows } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
@@ -52,11 +52,16 @@ export function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evi
   return (before?.status ?? 'I') === 'I' && haveBothSucceeded(evidence, stepIndex)
 }
 
+/** Whether the subject reports a transaction after any step. */
+export function tellsStatus({ records }: History): boolean {
+  return records.some(({ status = 'I' }) => status !== 'I')
+}
+
 /** Replaces each idle status by the reference's. If the subject reports other transactions, only in the one that begins at this step. */
 export function withoutIdle({ subject, ...rest }: Evidence, stepIndex = -1): Evidence {
   const right = rest.reference.records
   const session = right[stepIndex]?.session
-  const isTold = subject.records.some(({ status = 'I' }) => status !== 'I')
+  const isTold = tellsStatus(subject)
   const end = right.findIndex(
     (one, at) => at > stepIndex && one.session === session && one.status === 'I',
   )

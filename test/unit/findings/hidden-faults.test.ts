@@ -64,9 +64,9 @@ const withoutStart = () =>
 const ANY_TAG: Lie = (_sql, outcome) =>
   outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
 
-test('a transaction that does not begin shows in the row that its ROLLBACK keeps', async () => {
-  const { diagnoses } = await lookedInto(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
-  expect(diagnoses).toEqual([undefined, 'an earlier ROLLBACK has no effect'])
+test('a transaction that does not begin is one cause, which is told by the row that its ROLLBACK keeps', async () => {
+  const { diagnoses, causes } = await lookedInto(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
+  expect([diagnoses[0], causes]).toEqual(['an earlier START TRANSACTION has no effect', 1])
 })
 
 /** A real target that reports one state of a transaction as another. */
@@ -88,6 +88,12 @@ test('a wrong state of a failed transaction is another cause than one that does 
   const subject = reporting(withoutStart(), 'E', 'T')
   const { cases } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
   expect(cases).toContainEqual(expect.stringMatching(/^BEGIN; SELECT CAST/))
+})
+
+test('a server that reports some transactions is asked for its status after one that it has missed', async () => {
+  const subject = reporting(withoutStart(), 'E', 'I')
+  const { causes } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
+  expect(causes).toBe(2)
 })
 
 test('a server that reports no transaction and has them has one fault', async () => {

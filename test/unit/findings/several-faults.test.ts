@@ -6,7 +6,7 @@ import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
-import { statementWithoutEffect } from '../../../src/findings/attribution/without-effect.js'
+import { diagnosisOf } from '../../../src/findings/attribution/diagnosis.js'
 import { Findings } from '../../../src/findings/findings.js'
 import { WriteKind } from '../../../src/findings/identity/write-kind.js'
 import { wrongWriteOf } from '../../../src/findings/investigate/wrong-write.js'
@@ -141,7 +141,7 @@ test('a BEGIN that is only ignored inside of a transaction is called the second 
   const masked = { ...evidence, subject: { ...evidence.subject, records } }
   const trial = judged(masked, sides, [differential])
   const found = mismatchOf(trial)
-  expect(found && (await statementWithoutEffect({ trial, ...found }, sides, two.settings))).toBe(
+  expect(found && (await diagnosisOf({ trial, ...found }, sides, two.settings))).toBe(
     'a second BEGIN has no effect',
   )
 })
@@ -174,7 +174,7 @@ test('an error at ROLLBACK is blamed on the BEGIN only where it is the error of 
     const trial = await tryPlan(plan, sides, [differential], two.settings)
     const found = mismatchOf(trial)
     expect(found?.mismatch).toMatchObject({ mismatch: 'outcome', stepIndex: 1 })
-    return found && statementWithoutEffect({ trial, ...found }, sides, two.settings)
+    return found && diagnosisOf({ trial, ...found }, sides, two.settings)
   }
   expect(await diagnosesWith('')).toBe('an earlier BEGIN has no effect')
   expect(await diagnosesWith('Current transaction is aborted')).toBeUndefined()

@@ -1,0 +1,134 @@
+import { isOfRows } from '../../model/gravity.js'
+import type { Evidence, History, StepRecord } from '../../model/history.js'
+import type { Plan } from '../../model/plan.js'
+import type { Mismatch } from '../../model/verdict.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { isAbsent } from '../../targets/absent.js'
+import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
+import { differencesIn } from '../differences.js'
+import { isOfReporting } from '../identity/difference-key.js'
+import type { FoundMismatch } from '../identity/signature.js'
+import { connectionFaultOf, nothingIn } from './connection-faults.js'
+
+/** A fault that the subject may have, and the plan with which the reference acts as if it had it. */
+interface Hypothesis {
+  readonly diagnosis: string
+  readonly plan: Plan
+}
+
+/**
+ * Names a fault that looks different in every statement that shows it: sessions have no connection of their own, or an earlier
+ * statement has no effect. It is the first with which the reference answers as the subject did. Throws TargetLost and Interrupted.
+ */
+export async function diagnosisOf(
+  found: FoundMismatch,
+  sides: Sides,
+  settings: TrialSettings,
+): Promise<string | undefined> {
+  const { reference, subject, profile } = sides
+  const { evidence } = found.trial
+  if (isAbsent(reference.facts) || evidence.concurrent || evidence.plan.steps.length < 2)
+    return undefined
+  const fault = await connectionFaultOf(subject, settings)
+  const ofConnection = fault ? [{ ...fault, plan: fault.imitated(evidence.plan) }] : []
+  for (const { diagnosis, plan } of [...ofConnection, ...withoutEffect(evidence, found.mismatch)]) {
+    const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile }
+    const history = await execute(plan, reference, side)
+    // A fault that its own question has shown needs no more proof, and its errors may name what goldeneye has qualified.
+    const isProven = diagnosis === fault?.diagnosis
+    if (isAsSubject(history, found, sides) && (isProven || hasSameError(history, found)))
+      return diagnosis
+  }
+  return undefined
+}
+
+/** A smallest case has fewer. One that has more was not reduced to its end. */
+const TRIED_MAX = 5
+
+/** A smallest case has one row, so any fault in these would look as if the whole statement had no effect. */
+const OF_ROWS = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
+
+/** The last statement comes first. Before it comes a BEGIN after which the subject says itself that no transaction is open. */
+function withoutEffect(
+  { plan, subject }: Evidence,
+  { mismatch, stepIndex }: Mismatch,
+): readonly Hypothesis[] {
+  // A tag or the state of a transaction says nothing of what the statements before it have done.
+  if (!isOfRows(mismatch) && mismatch !== 'outcome' && mismatch !== 'error-class') return []
+  const acting = plan.steps.slice(0, stepIndex).flatMap((step, at) => {
+    if (step.kind !== 'statement') return []
+    const { sql } = step.statement
+    const kind = statementKind(sql)
+    const isIdle = kind === 'BEGIN' && subject.records[at]?.status === 'I'
+    // An end state names the object that differs, which says more than that its statement has no effect.
+    const isTried = stepIndex === undefined ? isIdle : !OF_ROWS.test(kind)
+    return isTried ? { at, session: step.session, sql, kind, isIdle } : []
+  })
+  return acting
+    .slice(-TRIED_MAX)
+    .reverse()
+    .filter(({ at }) => !opensTransaction(subject, at))
+    .sort((one, other) => Number(other.isIdle) - Number(one.isIdle))
+    .map(({ at, session, sql, kind }) => {
+      const isSecond = acting.some(
+        (one) => one.at < at && one.sql === sql && one.session === session,
+      )
+      const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
+      const diagnosis = `${isSecond ? 'a second' : 'an earlier'} ${name} has no effect`
+      return { diagnosis, plan: { ...plan, steps: plan.steps.with(at, nothingIn(session)) } }
+    })
+}
+
+/** Whether the subject reports an open transaction after this step and none before. Then the BEGIN has had an effect. */
+function opensTransaction({ records }: History, at: number): boolean {
+  const { session, status } = records[at] ?? {}
+  const before = records.slice(0, at).findLast((one) => one.session === session)
+  return status === 'T' && (before?.status ?? 'I') === 'I'
+}
+
+/** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports. */
+function isAsSubject(
+  { records, state }: History,
+  { trial: { evidence }, oracle, mismatch: { mismatch, stepIndex = -1 } }: FoundMismatch,
+  { profile }: Sides,
+): boolean {
+  const [answer, own] = [records[stepIndex], evidence.subject.records[stepIndex]]
+  // A server may keep the status for each client, whatever connection it uses.
+  const status = mismatch === 'status' ? answer?.status : own?.status
+  const changed =
+    answer && own
+      ? {
+          records: evidence.reference.records.with(stepIndex, {
+            ...answer,
+            session: own.session,
+            status,
+          }),
+        }
+      : { state }
+  const asIf = { ...evidence, reference: { ...evidence.reference, ...changed } }
+  const verdict = oracle.judge(asIf, profile)
+  const { all, blockedAt } = differencesIn(
+    { evidence: asIf, verdicts: [{ oracle, verdict }] },
+    profile,
+  )
+  const isAlike = all.every(({ key }) => key.kind !== mismatch && isOfReporting(key))
+  return isAlike && blockedAt === undefined && verdict.kind !== 'inconclusive'
+}
+
+/** Two errors of one class may say the opposite: that there is no transaction, and that it is aborted. */
+function hasSameError(
+  asIf: History,
+  { trial, mismatch: { stepIndex = -1 } }: FoundMismatch,
+): boolean {
+  const [right, said] = [asIf, trial.evidence.subject].map(({ records }) =>
+    errorIn(records[stepIndex]),
+  )
+  return right === undefined || said?.includes(right) === true
+}
+
+/** The first line of the error, without its class, which a server may put in its own words. */
+function errorIn(record: StepRecord | undefined): string | undefined {
+  const outcome = record?.outcomes.at(-1)
+  if (outcome?.kind !== 'error') return undefined
+  return outcome.message.split('\n', 1)[0]?.replace(/^[\w ]+ Error: /, '')
+}

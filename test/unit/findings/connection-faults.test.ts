@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
+import { printCase } from '../../../src/cases/case-file.js'
+import type { Session, Target } from '../../../src/model/target.js'
+import { questionPlans } from '../../../src/probe/questions.js'
+import { type Lie, mistakenTarget } from '../campaign/lying-target.js'
+import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { lookingOn } from './looked-into.js'
+
+const two = twoDuckDBs('shared')
+const lookedInto = lookingOn(two)
+
+const ANY_TAG: Lie = (_sql, outcome) =>
+  outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
+
+/** As a server with one connection to DuckDB for all of its clients. It may report no transaction, as such servers often do. */
+function withOneConnection(isAlwaysIdle: boolean): Target {
+  const byScope = new Map<string, Promise<Session>>()
+  const open: Target['open'] = async (node, scope) => {
+    byScope.set(scope.schema, byScope.get(scope.schema) ?? two.honest.open(node, scope))
+    const session = await (byScope.get(scope.schema) as Promise<Session>)
+    const send: Session['send'] = async (...sent) => {
+      const reply = await session.send(...sent)
+      return isAlwaysIdle ? { ...reply, status: 'I' } : reply
+    }
+    const close = async () => {
+      if (byScope.delete(scope.schema)) await session.close()
+    }
+    return { send, cancel: () => session.cancel(), close }
+  }
+  return { ...mistakenTarget(two.honest, (sql) => sql), open }
+}
+
+const QUESTIONS = questionPlans(() => true)
+  .filter(({ sessions }) => sessions.length > 1)
+  .map((plan) => printCase({ header: {}, plan }))
+
+test.each([false, true])(
+  'each question for two sessions names a shared connection; always idle: %s',
+  async (isAlwaysIdle) => {
+    expect(QUESTIONS).not.toEqual([])
+    for (const text of QUESTIONS) {
+      const { diagnoses } = await lookedInto(text, ANY_TAG, withOneConnection(isAlwaysIdle))
+      expect(diagnoses[0], text).toBe('all sessions share one connection')
+    }
+  },
+)
+
+test('an uncommitted row that another session sees is not blamed on a shared connection where BEGIN has no effect', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
+-- @session b
+SELECT * FROM t;`
+  const deaf = mistakenTarget(two.honest, (sql) =>
+    sql.replace(/^(?:BEGIN|ROLLBACK).*/, 'RESET VARIABLE other'),
+  )
+  const { diagnoses, causes } = await lookedInto(text, ANY_TAG, deaf)
+  expect([diagnoses[0], causes]).toEqual(['an earlier BEGIN has no effect', 1])
+})
+
+/** As a server that takes a new cursor for each query. */
+function withNewConnections(): Target {
+  const open: Target['open'] = async (...where) => {
+    const send: Session['send'] = async (...sent) => {
+      const session = await two.honest.open(...where)
+      return session.send(...sent).finally(() => session.close())
+    }
+    return { send, cancel: async () => undefined, close: async () => undefined }
+  }
+  return { ...mistakenTarget(two.honest, (sql) => sql), open }
+}
+
+test.each([
+  "SET VARIABLE answer = 42; SELECT getvariable('answer');",
+  'CREATE TEMP TABLE t (i INTEGER); SELECT * FROM t;',
+  'PREPARE p AS SELECT 1; EXECUTE p;',
+  'BEGIN; COMMIT;',
+  'CREATE TABLE t (i INTEGER); BEGIN; CREATE TABLE u (i INTEGER);',
+])('a new connection for each statement is named at %s', async (text) => {
+  const oracles = [differential, state]
+  const { diagnoses } = await lookedInto(text, ANY_TAG, withNewConnections(), oracles)
+  expect(diagnoses[0]).toBe('each statement runs on a new connection')
+})
+
+test('a fault of another kind is not blamed on the connections of such a server', async () => {
+  const text = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = i + 1; SELECT * FROM t;'
+  const subject = mistakenTarget(withNewConnections(), (sql) => sql.replace('+ 1', '+ 2'))
+  expect((await lookedInto(text, ANY_TAG, subject)).diagnoses).toEqual([undefined])
+})
