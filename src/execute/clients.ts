@@ -5,6 +5,7 @@ import { isSuccess, type Outcome, type Reply, type Rows } from '../model/outcome
 import type { ClientSpec } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import type { ProcessUsage } from '../model/target.js'
+import { isUntoldAfter } from '../sql/untold-transaction.js'
 import type { NodeFaults } from './node-faults.js'
 import { WriteProgress } from './write-progress.js'
 
@@ -67,6 +68,8 @@ interface Around {
 }
 
 class Running {
+  private isUntold = false
+
   constructor(
     private readonly session: string,
     private readonly around: Around,
@@ -92,6 +95,7 @@ class Running {
   private async obey(request: Request): Promise<Reply> {
     const { place, events, progress } = this.around
     const { session } = this
+    if (request.kind === 'reopen' || request.kind === 'close') this.isUntold = false
     switch (request.kind) {
       case 'send':
         return this.send(request.statement)
@@ -169,7 +173,8 @@ class Running {
     const completedNs = place.nowNs()
     const times = { invokedNs, completedNs }
     events.push({ kind: 'statement', session, node, statement, ...times, ...reply })
-    return reply
+    this.isUntold = isUntoldAfter(this.isUntold, statement.sql, reply)
+    return this.isUntold ? { ...reply, status: 'T' } : reply
   }
 
   private async open(): Promise<Reply> {

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { commitOrder } from '../../oracles/commit-order/commit-order.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
+import { differential } from '../../oracles/differential/differential.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { foundByWriters, runWriters, type WritersRun } from './writers-run.js'
 
@@ -33,6 +34,20 @@ test(
   },
   TIMEOUT_MS,
 )
+
+test('writers end their transactions on a server that reports none', {
+  timeout: TIMEOUT_MS,
+}, async () => {
+  const idle = await sides.with('status-always-idle')
+  const untold = { ...idle, profile: { ...idle.profile, status: 'untold' } } as const
+  const ran = await runWriters(untold, {
+    ...REQUEST,
+    commits: FEW,
+    oracles: [differential, commitOrder],
+  })
+  expect([ran.found, ran.inconclusive, acknowledged(ran)]).toEqual([[], [], FEW])
+  expect([...ran.counts.keys()].some((what) => what.startsWith('lost-race'))).toBe(true)
+})
 
 describe('what a mutant is found as', () => {
   test.each([

@@ -5,6 +5,7 @@ import type { Outcome, Reply } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { isUntoldAfter } from '../../sql/untold-transaction.js'
 import { classesOf } from '../error-class.js'
 import { type Attempt, attemptsOf, newestOrder, ordersIn, type TellsOrder } from './attempts.js'
 import { faultsOf } from './order.js'
@@ -137,7 +138,8 @@ function transaction(attempt: Attempt, how: 'wholly' | 'its reads', hasWon: bool
     const record = hasWon && one === sent.at(-1) ? { ...reply, ...decided(reply) } : reply
     return { step: { kind: 'statement', session, statement: text }, record, position }
   })
-  if (hasWon || sent.at(-1)?.status === 'I') return said
+  const isUntold = sent.reduce((was, one) => isUntoldAfter(was, one.statement.sql, one), false)
+  if (hasWon || (sent.at(-1)?.status === 'I' && !isUntold)) return said
   const step: Step = { kind: 'statement', session, statement: statement('ROLLBACK') }
   // The client's own transaction ended by its failure, or by a ROLLBACK that is not recorded with the attempt.
   const record = { session, invokedNs: endedNs, completedNs: endedNs, ...ROLLED_BACK }
