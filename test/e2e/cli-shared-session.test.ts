@@ -3,7 +3,12 @@ import { join } from 'node:path'
 import pg from 'pg'
 import { expect, test } from 'vitest'
 import { goldeneye, newPlace, start, until } from './cli.js'
-import { type ErrorManner, type SharedServer, sharedServer } from './shared-server.js'
+import {
+  type ErrorManner,
+  type SharedServer,
+  serverWithPoolOfOne,
+  sharedServer,
+} from './shared-server.js'
 
 /** A run, and a wait for a busy machine. */
 const TIMEOUT = { timeout: 600_000 }
@@ -93,6 +98,24 @@ test.each(MANNERS)(
   },
 )
 
+test(
+  'a command without a case leaves the settings, also of a database called goldeneye_test',
+  TIMEOUT,
+  async () => {
+    const server = await sharedServer('reports errors')
+    const own = [
+      "ATTACH ':memory:' AS goldeneye_test",
+      'USE goldeneye_test',
+      "SET TimeZone = 'Asia/Tokyo'",
+    ]
+    for (const sql of own) await ask(server, sql)
+    await clean(server)
+    expect(await ask(server, SETTINGS)).toEqual([
+      { path: 'goldeneye_test.main', zone: 'Asia/Tokyo' },
+    ])
+  },
+)
+
 test('clean detaches a database in which a killed run has left all clients', TIMEOUT, async () => {
   const server = await sharedServer('reports errors')
   const name = 'goldeneye_huac0_aae1a4_c1_crm'
@@ -115,5 +138,18 @@ test.each(MANNERS)(
     const { code, stdout, stderr } = await clean(server)
     expect([code, stderr], stdout).toEqual([0, ''])
     await expectUsable(server)
+  },
+)
+
+test(
+  'a server whose transactions keep all other sessions waiting gets the cases of one session',
+  TIMEOUT,
+  async () => {
+    const subject = ['--subject', await serverWithPoolOfOne()]
+    const run = ['run', 'types', 'transactions', '--seed', '1', '--cases', '1', ...subject]
+    const { code, stdout, stderr } = await goldeneye(newPlace(), run)
+    expect(code, stdout + stderr).toBe(0)
+    expect(stdout).toContain('0 findings after 1 case')
+    expect(stdout + stderr).toMatch(/transactions.* there cannot be several sessions at once/)
   },
 )

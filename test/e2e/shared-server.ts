@@ -41,6 +41,41 @@ export async function sharedServer(manner: ErrorManner): Promise<SharedServer> {
   }
 }
 
+/** A real DuckDB behind a pool of one connection, which a client keeps from its BEGIN to the end of its transaction. */
+export async function serverWithPoolOfOne(): Promise<string> {
+  const local = await openLocalEngine({ path: ':memory:' })
+  const pool = pLimit(1)
+  const take = () =>
+    new Promise<() => void>((taken) => void pool(() => new Promise<void>((free) => taken(free))))
+  const open = async (): Promise<EngineSession> => {
+    const own = await local.open()
+    let giveBack: (() => void) | undefined
+    const execute: EngineSession['execute'] = async (...sent) => {
+      giveBack ??= await take()
+      return own.execute(...sent).finally(() => {
+        if (own.status() !== 'I') return
+        giveBack?.()
+        giveBack = undefined
+      })
+    }
+    return {
+      execute,
+      split: (sql) => own.split(sql),
+      describe: (sql, types) => own.describe(sql, types),
+      status: () => own.status(),
+      cancel: () => own.cancel(),
+      close: () => own.close().finally(() => giveBack?.()),
+    }
+  }
+  const place = { host: '127.0.0.1', port: 0 }
+  const server = await startPgServer({ ...place, engine: { open }, mutations: NO_MUTATIONS })
+  onTestFinished(async () => {
+    await server.close()
+    await local.close()
+  })
+  return `postgres://u@127.0.0.1:${server.port}/db`
+}
+
 interface Sharing {
   readonly manner: ErrorManner
   readonly sent: { sql: string; atMs: number }[]

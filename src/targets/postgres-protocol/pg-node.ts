@@ -100,7 +100,8 @@ export class PgNode {
     const isBeside = this.link !== undefined && this.link.death === undefined
     if (!isBeside) {
       const link = await this.opened({ startup })
-      await noteSettings(this.settings, link)
+      await noteSettings(this.address, (sql) => this.askFirst(link, sql, BESIDE_TIMEOUT_MS))
+      // A server may close the connection at a function that it does not have.
       return this.setUp(link.death === undefined ? link : await this.opened({ startup }))
     }
     if (!this.isNarrow_) {
@@ -173,14 +174,18 @@ export class PgNode {
     return openingsOf(this.settings).open(() => PgLink.open(settings))
   }
 
+  /** An endpoint that still listens only refuses to answer; one that is gone was ended by this statement. */
+  private async askFirst(link: PgLink, sql: string, timeoutMs = OWN_TIMEOUT_MS): Promise<Outcome> {
+    const answer = await link.query(sql, { ...this.limits, timeoutMs })
+    return answer.kind === 'unknown' && (await this.isDown()) ? this.reported(sql, answer) : answer
+  }
+
   private async setUp(link: PgLink): Promise<PgLink> {
     // An error is ignored: without this setting, times are compared in the endpoint's own time zone.
-    const answer = await link.query(SET_ZONE, this.limits)
+    const answer = await this.askFirst(link, SET_ZONE)
     if (answer.kind === 'unknown' || answer.kind === 'violation') {
       await link.close()
-      // An endpoint that still listens only refuses to answer; one that is gone was ended by this statement.
-      if (await this.isDown()) this.reported(SET_ZONE, answer)
-      else await this.endAborted()
+      await this.endAborted()
       throw new ConnectFailure(
         `${this.address} accepts the login and then does not answer: ${reasonOf(answer)}.`,
         'Look into the log of the server.',
@@ -245,7 +250,7 @@ export class PgNode {
     this.closing.abort()
     await this.opening?.catch(() => undefined)
     await this.endLeft()
-    await restoreSettings(this.settings, true)
+    if (this.link) await restoreSettings(this.settings, true)
   }
 }
 

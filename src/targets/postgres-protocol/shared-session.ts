@@ -1,7 +1,7 @@
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { firstCell } from '../first-cell.js'
-import { OWN_PREFIX } from '../own-names.js'
+import { readOwnName } from '../own-names.js'
 import { askUntil } from './agreement.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
@@ -51,45 +51,42 @@ export async function abandonedTransaction(
 interface FoundSettings {
   readonly path: string | undefined
   readonly zone: string | undefined
-  /** Whether a new client has ever found goldeneye's search path. Then all clients share the settings. */
-  isShared?: true
 }
 
 /** By address, because a later connection may find what goldeneye has set. */
 const FOUND = new Map<string, FoundSettings>()
 
-/** Reads the settings before goldeneye changes any. A server may close the connection at that. */
-export async function noteSettings(settings: ConnectionSettings, link: PgLink): Promise<void> {
-  const address = addressOf(settings)
+type Ask = (sql: string) => Promise<Outcome>
+
+/** Reads the settings before goldeneye changes any. */
+export async function noteSettings(address: string, ask: Ask): Promise<void> {
   if (FOUND.has(address)) return
-  const path = await settingOf('search_path', link)
-  const zone = path === undefined ? undefined : await settingOf('TimeZone', link)
+  const path = await settingOf('search_path', ask)
+  const zone = path === undefined ? undefined : await settingOf('TimeZone', ask)
   // A killed run may have left its own.
   if (!FOUND.has(address)) FOUND.set(address, { path: isOwn(path) ? '' : path, zone })
 }
 
-/** Sets the search path back where all clients share it. The time zone is needed until the end. */
+/** Sets back what a new client finds of goldeneye's settings, where all clients share them. The time zone is needed until the end. */
 export async function restoreSettings(settings: ConnectionSettings, isEnd: boolean): Promise<void> {
-  const found = FOUND.get(addressOf(settings))
-  if (found?.path === undefined) return
-  const { path, zone } = found
+  const { path, zone = 'UTC' } = FOUND.get(addressOf(settings)) ?? {}
+  if (path === undefined) return
   await onNewLink(settings, async (link) => {
-    if (isOwn(await settingOf('search_path', link))) {
-      found.isShared = true
-      await link.query(`SET search_path = ${quoteString(path)}`, LIMITS)
-    }
-    if (isEnd && found.isShared && zone)
-      await link.query(`SET TimeZone = ${quoteString(zone)}`, LIMITS)
+    const ask: Ask = (sql) => link.query(sql, LIMITS)
+    if (isOwn(await settingOf('search_path', ask)))
+      await ask(`SET search_path = ${quoteString(path)}`)
+    if (isEnd && zone !== 'UTC' && (await settingOf('TimeZone', ask)) === 'UTC')
+      await ask(`SET TimeZone = ${quoteString(zone)}`)
   })
 }
 
-function isOwn(path: string | undefined): boolean {
-  return path?.includes(OWN_PREFIX) === true
+function isOwn(path = ''): boolean {
+  return path.split(/[".,\s]/).some((name) => readOwnName(name) !== undefined)
 }
 
 /** Without its catalog, DuckDB finds no function once the default database is detached. */
-async function settingOf(name: string, link: PgLink): Promise<string | undefined> {
-  const answer = await link.query(`SELECT system.main.current_setting('${name}')`, LIMITS)
+async function settingOf(name: string, ask: Ask): Promise<string | undefined> {
+  const answer = await ask(`SELECT system.main.current_setting('${name}')`)
   // Some endpoints send an empty text as NULL.
   return answer.kind === 'rows' ? (firstCell(answer) ?? '') : undefined
 }

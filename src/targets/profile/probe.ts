@@ -27,7 +27,7 @@ export async function probeProfile(
   base: Profile,
 ): Promise<Profile> {
   const { name } = session
-  const found = new Map<Capability, boolean>([['multi-session', true]])
+  const found = new Map<Capability, boolean>()
   const can = async (...statements: readonly string[]) => succeeds(session, statements)
   found.set('duckdb-catalog', await can(catalogQuery(name)))
   const hasTypes = await anyOf(can, [
@@ -39,6 +39,8 @@ export async function probeProfile(
   // An endpoint that has no types of DuckDB's, but one of PostgreSQL's, gets the PostgreSQL form of statements.
   const sql = !hasTypes && (await can("SELECT '0/0'::pg_lsn")) ? ('postgres' as const) : undefined
   found.set('transactions', await can('BEGIN', 'ROLLBACK'))
+  const hasSessions = !found.get('transactions') || (await answersBeside(session))
+  found.set('multi-session', hasSessions)
   const hasAttach = await can(`ATTACH ':memory:' AS ${name}`, `DETACH ${name}`)
   found.set('attach-memory', hasAttach)
   // Some servers attach a database, but understand only this form of DETACH.
@@ -57,7 +59,10 @@ export async function probeProfile(
     found.set('on-conflict', await takes('VALUES (1) ON CONFLICT (a) DO NOTHING'))
     for (const [capability, isThere] of hasTable ? await copyCapabilities(session, table) : [])
       found.set(capability, isThere)
-    found.set('optimistic-writes', hasTable && (await writesOptimistically(session, table)))
+    found.set(
+      'optimistic-writes',
+      hasTable && hasSessions && (await writesOptimistically(session, table)),
+    )
     batches = hasKeys ? await batchesOf(session, table) : undefined
     await can(`DROP SCHEMA ${name} CASCADE`)
   }
@@ -127,6 +132,21 @@ async function batchesOf(
   const { outcomes } = await session.ask(statement(`SELECT count(*) FROM ${table} WHERE a = 2`))
   const count = firstCell(outcomes.at(-1))
   return count === '1' ? 'each' : count === '0' ? 'transaction' : undefined
+}
+
+/** Where `SELECT 1` has no answer after this time, it is waiting for the other session. */
+const READ_TIMEOUT_MS = 10_000
+
+/** False where an open transaction keeps all other sessions waiting, as with a pool of one connection. */
+async function answersBeside(session: ProfileProbeConnection): Promise<boolean> {
+  const read = statement('SELECT 1')
+  // The second session connects before the transaction begins, because its set-up would wait as well.
+  await session.askBeside(read, READ_TIMEOUT_MS)
+  await session.ask(statement('BEGIN'))
+  await session.ask(read)
+  const last = (await session.askBeside(read, READ_TIMEOUT_MS)).outcomes.at(-1)
+  await session.ask(statement('ROLLBACK'))
+  return last?.kind !== 'unknown' || last.reason !== 'timeout'
 }
 
 /** Where the second writer of a key has no answer after this time, it is waiting for the first. */
