@@ -13,6 +13,7 @@ import type { Finding } from './investigate/finding.js'
 import {
   alwaysOf,
   atSight,
+  BETWEEN_SESSIONS,
   behindClientsOf,
   computedOf,
   divergenceOf,
@@ -22,6 +23,7 @@ import {
   isUnsent,
   type Look,
   mannerOf,
+  OF_CONTENTS,
   STORES_WRONG,
   selectsValue,
   silenceOf,
@@ -125,7 +127,7 @@ export class Causes {
    */
   private behind({ finding, key, features }: Traits, first: DifferenceKey): string | undefined {
     const { plan } = finding.case
-    const ofClients = this.find(behindClientsOf(plan), () => NOTHING)
+    const ofClients = this.find(behindClientsOf(plan, key), () => NOTHING)
     if (ofClients !== undefined || !finding.reduction) return ofClients
     const before = () => featuresOfCase({ ...plan, steps: plan.steps.slice(0, -1) })
     const upstream = this.find(upstreamOf(plan, key, finding.reduction.minimal), before)
@@ -154,6 +156,8 @@ export class Causes {
       // How a type is sent says nothing of lost rows, or of the other columns of a row.
       if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
       this.explain(id, errorsOf(key, needs))
+      const isOfTwo = finding.reduction?.minimal && !plan.clients && plan.sessions.length > 1
+      if (isOfTwo && family === OF_CONTENTS) this.explain(id, [BETWEEN_SESSIONS])
       const isStored = write !== undefined || key.kind === 'state'
       if (isStored && tellingIn(needs).length > 0) this.explain(id, [STORES_WRONG], needs)
       if (write) this.explain(id, [write.look, write.isByCount && ANY_WRITE], write.needs)

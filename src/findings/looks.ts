@@ -7,6 +7,7 @@ import { UNSENT } from './attribution/votes.js'
 import {
   constantFault,
   type DifferenceKey,
+  isOfAnyStatement,
   isOfOneValue,
   symptomOf,
 } from './identity/difference-key.js'
@@ -124,10 +125,20 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
 
 const NOT_BEGUN = 'T (open) became I (idle)'
 
-/** Where sessions have no connection of their own, whatever clients do at the same time may go wrong. */
-export function behindClientsOf({ clients }: Plan): readonly Look[] {
-  return clients ? CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis) : []
+/**
+ * Where one session disturbs another even in turns, or none has a connection of its own, clients at once may read anything. That
+ * ends no server, breaks no message, and loses no commit at a kill.
+ */
+export function behindClientsOf({ clients }: Plan, key: DifferenceKey): readonly Look[] {
+  const isOwn = key.kind === 'crash' || isOfAnyStatement(key) || AFTER_FAULT.test(key.shows)
+  if (!clients || isOwn) return []
+  const ofContents = familyOf(key) === OF_CONTENTS && BETWEEN_SESSIONS
+  return [ofContents, ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis)]
 }
+
+const AFTER_FAULT = /^\S+ after /
+
+export const BETWEEN_SESSIONS = 'wrong rows that need two sessions'
 
 /** Values that take code of their own, in any type that has them and inside of any list. */
 function specialValuesOf(plan: Plan, key: DifferenceKey): readonly Look[] {
@@ -180,7 +191,7 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
   const isBinary = (isAsked || fault?.startsWith('bytes ')) && shows.endsWith('no value')
   const binary = isBinary && 'unreadable in binary'
-  const raw = (shows.endsWith('not UTF-8') || RAW.test(fault ?? '')) && 'raw bytes as text'
+  const raw = (AS_BYTES.test(shows) || RAW.test(fault ?? '')) && 'raw bytes as text'
   if (!selectsValue(plan, key)) return [binary]
   if (isUnsent(plan, key)) return [unsent(plan, key)]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
@@ -190,6 +201,8 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const manner = mannerOf(key)
   return [binary || (manner && `${manner}, alone`), isMistaken && type, raw]
 }
+
+const AS_BYTES = /not UTF-8$|described as text and come as binary$/
 
 /** No text of a value begins with a control character, also not in a list. */
 const RAW = /^\W?\p{Cc}/u

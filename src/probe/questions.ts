@@ -1,4 +1,3 @@
-import { SHARED_CONNECTION } from '../findings/attribution/connection-faults.js'
 import { type Plan, planOfSessions, planOfStatements } from '../model/plan.js'
 import type { Capability } from '../model/profile.js'
 import { type Statement, statement } from '../model/statement.js'
@@ -83,7 +82,13 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
 
 /** What one session does must not reach another too early, or at all. */
 const TWO_SESSIONS: readonly Plan[] = [
-  SHARED_CONNECTION.question,
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'BEGIN'],
+    ['b', 'INSERT INTO t (i) VALUES (1)'],
+    ['a', 'ROLLBACK'],
+    ['b', ROWS],
+  ]),
   planOfSessions([
     ['a', TABLE],
     ['a', 'BEGIN'],

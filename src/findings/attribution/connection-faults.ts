@@ -1,75 +1,75 @@
-import { isSuccess, type Outcome } from '../../model/outcome.js'
+import { isSuccess } from '../../model/outcome.js'
 import { type Plan, planOfSessions, type Step } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
-import { execute, type TrialSettings } from '../../trial/trial.js'
+import { firstCell } from '../../targets/first-cell.js'
+import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
 
 /** A way in which a server fails to give each client a connection of its own. Whatever a session keeps is then wrong. */
-export interface ConnectionFault {
+interface ConnectionFault {
   readonly diagnosis: string
-  /** Its first query has no row with this fault, and one with any fault of a single statement. */
   readonly question: Plan
+  /** What the queries of the question give with this fault, and with no fault of a single statement. */
+  readonly sign: string
   /** The plan with which a healthy server acts as if it had the fault. Each step keeps its index. */
   readonly imitated: (plan: Plan) => Plan
 }
 
-export const SHARED_CONNECTION: ConnectionFault = {
-  diagnosis: 'all sessions share one connection',
-  question: planOfSessions([
-    ['a', 'CREATE TABLE t (i INTEGER)'],
-    ['a', 'BEGIN'],
-    ['b', 'INSERT INTO t VALUES (1)'],
-    ['a', 'ROLLBACK'],
-    ['b', 'SELECT i FROM t'],
-  ]),
-  imitated: (plan) => inSessions(plan, () => 'all'),
-}
-
-const NEW_CONNECTION: ConnectionFault = {
-  diagnosis: 'each statement runs on a new connection',
-  question: planOfSessions([
-    ['a', 'CREATE TEMP TABLE t (i INTEGER)'],
-    ['a', 'SET VARIABLE answer = 42'],
-    [
-      'a',
-      "SELECT 1 WHERE getvariable('answer') = 42 OR EXISTS (FROM duckdb_tables() WHERE temporary)",
-    ],
-    ['a', 'RESET VARIABLE answer'],
-    ['a', 'DROP TABLE t'],
-  ]),
-  imitated: (plan) => inSessions(plan, (at) => `s${at}`),
-}
-
-export const CONNECTION_FAULTS = [SHARED_CONNECTION, NEW_CONNECTION]
+export const CONNECTION_FAULTS: readonly ConnectionFault[] = [
+  {
+    diagnosis: 'all sessions share one connection',
+    question: planOfSessions([
+      ['a', 'CREATE TABLE t (i INTEGER)'],
+      ['a', 'BEGIN'],
+      ['b', 'INSERT INTO t VALUES (1)'],
+      ['b', 'SELECT count(*) FROM t'],
+      ['a', 'ROLLBACK'],
+      ['b', 'SELECT count(*) FROM t'],
+    ]),
+    sign: '1,0',
+    imitated: (plan) => inSessions(plan, () => 'all'),
+  },
+  {
+    diagnosis: 'each statement runs on a new connection',
+    question: planOfSessions([
+      ['a', 'CREATE TEMP TABLE t (i INTEGER)'],
+      ['a', 'SET VARIABLE answer = 42'],
+      ['a', 'SELECT count(*) FROM duckdb_tables() WHERE temporary'],
+      ['a', "SELECT count(getvariable('answer'))"],
+      ['a', 'RESET VARIABLE answer'],
+      ['a', 'DROP TABLE IF EXISTS t'],
+    ]),
+    sign: '0,0',
+    imitated: (plan) => inSessions(plan, (at) => `s${at}`),
+  },
+]
 
 const ASKED = new WeakMap<Target, ConnectionFault | undefined>()
 
 /** Asks a subject once which of them it has. Throws TargetLost and Interrupted. */
 export async function connectionFaultOf(
-  subject: Target,
+  { subject, profile }: Sides,
   settings: TrialSettings,
 ): Promise<ConnectionFault | undefined> {
-  if (!ASKED.has(subject)) ASKED.set(subject, await firstFault(subject, settings))
-  return ASKED.get(subject)
+  if (ASKED.has(subject) || !profile.capabilities.has('multi-session')) return ASKED.get(subject)
+  let found: ConnectionFault | undefined
+  for (const fault of CONNECTION_FAULTS)
+    if (!found && (await valuesOf(fault.question, subject, settings)).join() === fault.sign)
+      found = fault
+  ASKED.set(subject, found)
+  return found
 }
 
-async function firstFault(subject: Target, settings: TrialSettings) {
-  for (const fault of CONNECTION_FAULTS) {
-    const side = { scope: settings.nextScope(), settings, oracles: [], profile: undefined }
-    const { records } = await execute(fault.question, subject, side)
-    const at = fault.question.steps.findIndex(isQuery)
-    if (endsEmpty(records.slice(0, at + 1).flatMap(({ outcomes }) => outcomes))) return fault
-  }
-  return undefined
-}
-
-function isQuery(step: Step): boolean {
-  return step.kind === 'statement' && step.statement.sql.startsWith('SELECT')
-}
-
-function endsEmpty(outcomes: readonly Outcome[]): boolean {
-  const last = outcomes.at(-1)
-  return outcomes.every(isSuccess) && last?.kind === 'rows' && last.rows.length === 0
+/** The value of each SELECT of a question; none where a step fails. A connection that it loses is no finding. */
+export async function valuesOf(question: Plan, subject: Target, settings: TrialSettings) {
+  const quiet = { ...settings, onLost: undefined, onCut: undefined }
+  const side = { scope: settings.nextScope(), settings: quiet, oracles: [], profile: undefined }
+  const { records } = await execute(question, subject, side)
+  if (!records.every(({ outcomes }) => outcomes.every(isSuccess))) return []
+  return question.steps.flatMap((step, at) => {
+    const isQuery = step.kind === 'statement' && step.statement.sql.startsWith('SELECT')
+    return isQuery ? [firstCell(records[at]?.outcomes[0])] : []
+  })
 }
 
 function inSessions(plan: Plan, sessionAt: (stepIndex: number) => string): Plan {

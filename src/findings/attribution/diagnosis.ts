@@ -1,6 +1,7 @@
 import { isOfRows } from '../../model/gravity.js'
 import type { Evidence, History, StepRecord } from '../../model/history.js'
-import type { Plan } from '../../model/plan.js'
+import { type Plan, planOfSessions } from '../../model/plan.js'
+import type { Target } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -8,12 +9,14 @@ import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
 import { differencesIn } from '../differences.js'
 import { isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import { connectionFaultOf, nothingIn } from './connection-faults.js'
+import { connectionFaultOf, nothingIn, valuesOf } from './connection-faults.js'
 
 /** A fault that the subject may have, and the plan with which the reference acts as if it had it. */
 interface Hypothesis {
   readonly diagnosis: string
   readonly plan: Plan
+  /** The text of a BEGIN after which the subject reports no transaction. */
+  readonly begin?: string
 }
 
 /**
@@ -29,9 +32,15 @@ export async function diagnosisOf(
   const { evidence } = found.trial
   if (isAbsent(reference.facts) || evidence.concurrent || evidence.plan.steps.length < 2)
     return undefined
-  const fault = await connectionFaultOf(subject, settings)
-  const ofConnection = fault ? [{ ...fault, plan: fault.imitated(evidence.plan) }] : []
-  for (const { diagnosis, plan } of [...ofConnection, ...withoutEffect(evidence, found.mismatch)]) {
+  const fault = await connectionFaultOf(sides, settings)
+  const ofConnection: readonly Hypothesis[] = fault
+    ? [{ ...fault, plan: fault.imitated(evidence.plan) }]
+    : []
+  for (const { diagnosis, plan, begin } of [
+    ...ofConnection,
+    ...withoutEffect(evidence, found.mismatch),
+  ]) {
+    if (begin !== undefined && !(await isIgnored(begin, subject, settings))) continue
     const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile }
     const history = await execute(plan, reference, side)
     // A fault that its own question has shown needs no more proof, and its errors may name what goldeneye has qualified.
@@ -40,6 +49,21 @@ export async function diagnosisOf(
       return diagnosis
   }
   return undefined
+}
+
+/** Some servers report no transaction and have one. Outside of one, each statement has another number. */
+async function isIgnored(
+  begin: string,
+  subject: Target,
+  settings: TrialSettings,
+): Promise<boolean> {
+  const number = ['a', 'SELECT txid_current()'] as const
+  const [one, other] = await valuesOf(
+    planOfSessions([['a', begin], number, number]),
+    subject,
+    settings,
+  )
+  return one !== other
 }
 
 /** A smallest case has fewer. One that has more was not reduced to its end. */
@@ -69,13 +93,14 @@ function withoutEffect(
     .reverse()
     .filter(({ at }) => !opensTransaction(subject, at))
     .sort((one, other) => Number(other.isIdle) - Number(one.isIdle))
-    .map(({ at, session, sql, kind }) => {
+    .map(({ at, session, sql, kind, isIdle }) => {
       const isSecond = acting.some(
         (one) => one.at < at && one.sql === sql && one.session === session,
       )
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
       const diagnosis = `${isSecond ? 'a second' : 'an earlier'} ${name} has no effect`
-      return { diagnosis, plan: { ...plan, steps: plan.steps.with(at, nothingIn(session)) } }
+      const steps = plan.steps.with(at, nothingIn(session))
+      return { diagnosis, plan: { ...plan, steps }, begin: isIdle ? sql : undefined }
     })
 }
 

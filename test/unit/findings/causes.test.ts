@@ -441,3 +441,54 @@ test('an error does not follow from a wrong query, nor from rows that any table 
   const view = `CREATE VIEW w AS ${query} DROP VIEW w;`
   expect(causesOf([query, { kind: 'row-count' }], [view, error])).toEqual([0, 1])
 })
+
+test('raw bytes in place of text are one cause in every type, however they are noticed', () => {
+  const raw = (type: string, how: Partial<DifferenceKey>) =>
+    [`SELECT 'x'::${type};`, { types: [type], ...how }] as const
+  const all = [
+    raw('BLOB[]', { fault: '{\0ab}' }),
+    raw('UUID', { fault: '\0\0' }),
+    raw('BLOB', { kind: 'protocol', shows: 'a row has text in column n that is not UTF-8' }),
+    raw('BLOB', { kind: 'protocol', shows: 'results are described as text and come as binary' }),
+    raw('DATE', { fault: 'nTn:n:nZ' }),
+  ]
+  expect(causesOf(...all)).toEqual([0, 0, 0, 0, 4])
+})
+
+test('24:00:00 is one cause in every type of time', () => {
+  const at = (type: string, value: string) =>
+    [`SELECT '${value}'::${type};`, { types: [type] }] as const
+  expect(
+    causesOf(at('TIMETZ', '24:00:00'), at('TIME', '24:00:00'), at('TIME_NS', '01:00:00')),
+  ).toEqual([0, 0, 2])
+})
+
+test.each([
+  ['two sessions', 'lost-commit', 'lost-commit', 'turns'],
+  ['one session', 'lost-commit', 'lost-commit', 'at once'],
+  ['two sessions', 'lost-commit', 'lost-commit after kill', 'at once'],
+  ['two sessions', 'crash', 'crash', 'at once'],
+] as const)(
+  'behind wrong rows with %s, the %s "%s" of clients has the cause "%s"',
+  (sessions, kind, shows, cause) => {
+    const other = sessions === 'one session' ? '' : '-- @session b\n'
+    const small = parseCase(`${TABLE} BEGIN;\n${other}SELECT 0 FROM t;`, 'a.sql')
+    const key = {
+      oracle: 'differential',
+      kind: 'row-count',
+      shows: 'more rows',
+      skeleton: '',
+      types: [],
+    } as const
+    const causes = new Causes()
+    causes.add(
+      { id: 'turns', status: 'confirmed', case: small, reduction: { minimal: true } },
+      key,
+      key,
+    )
+    const clients = [{ session: 'a', program: 'writer', args: {}, at: 0 }]
+    const atOnce = { ...small, plan: { ...small.plan, steps: [], clients } }
+    const seen = { ...key, kind, shows }
+    expect(causes.add({ id: 'at once', status: 'flaky', case: atOnce }, seen, seen)).toBe(cause)
+  },
+)

@@ -2,8 +2,10 @@ import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { printCase } from '../../../src/cases/case-file.js'
+import { connectionFaultOf } from '../../../src/findings/attribution/connection-faults.js'
 import type { Session, Target } from '../../../src/model/target.js'
 import { questionPlans } from '../../../src/probe/questions.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { type Lie, mistakenTarget } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
 import { lookingOn } from './looked-into.js'
@@ -87,4 +89,15 @@ test('a fault of another kind is not blamed on the connections of such a server'
   const text = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = i + 1; SELECT * FROM t;'
   const subject = mistakenTarget(withNewConnections(), (sql) => sql.replace('+ 1', '+ 2'))
   expect((await lookedInto(text, ANY_TAG, subject)).diagnoses).toEqual([undefined])
+})
+
+test.each([
+  ['is healthy', /^$/],
+  ['ignores INSERT', /^INSERT .*/],
+  ['ignores BEGIN and ROLLBACK', /^(?:BEGIN|ROLLBACK)/],
+  ['ignores SET', /^SET .*/],
+])('a server that %s has no fault of its connections', async (_, ignored) => {
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace(ignored, 'RESET VARIABLE other'))
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  expect(await connectionFaultOf(sides, two.settings)).toBeUndefined()
 })

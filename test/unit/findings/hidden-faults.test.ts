@@ -103,6 +103,13 @@ test('a server that reports no transaction and has them has one fault', async ()
   expect(causes).toBe(1)
 })
 
+test('a ROLLBACK that commits is not blamed on a BEGIN that only says idle', async () => {
+  const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
+  const subject = reporting(commits, 'T', 'I')
+  const { causes, diagnoses } = await lookedInto(ROLLED_BACK, ANY_TAG, subject, ORACLES)
+  expect([causes, diagnoses[0]]).toEqual([2, 'an earlier ROLLBACK has no effect'])
+})
+
 test('a wrong tag does not hide which statement has no effect', async () => {
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
   const text = "SET VARIABLE answer = 42; SELECT 1 WHERE getvariable('answer');"
@@ -110,20 +117,25 @@ test('a wrong tag does not hide which statement has no effect', async () => {
   expect(diagnoses).toContain('an earlier SET has no effect')
 })
 
-test('a transaction that is committed when its session ends is named so', async () => {
-  const open: Target['open'] = async (...where) => {
-    const session = await two.honest.open(...where)
-    const close = async () => {
-      await session.send(statement('COMMIT'), two.settings)
-      await session.close()
+test.each(['T', 'I'] as const)(
+  'a transaction that is committed when its session ends is named so, with the status %s',
+  async (said) => {
+    const open: Target['open'] = async (...where) => {
+      const session = await two.honest.open(...where)
+      const close = async () => {
+        await session.send(statement('COMMIT'), two.settings)
+        await session.close()
+      }
+      return { send: (...sent) => session.send(...sent), cancel: () => session.cancel(), close }
     }
-    return { send: (...sent) => session.send(...sent), cancel: () => session.cancel(), close }
-  }
-  const subject = { ...mistakenTarget(two.honest, (sql) => sql), open }
-  const text = 'CREATE TABLE t AS SELECT 1; BEGIN; DELETE FROM t;'
-  const { diagnoses } = await lookedInto(text, NO_LIE, subject, ORACLES)
-  expect(diagnoses).toEqual([expect.stringMatching(/open when its client disconnects/)])
-})
+    const subject = reporting({ ...mistakenTarget(two.honest, (sql) => sql), open }, 'T', said)
+    const text = 'CREATE TABLE t AS SELECT 1; BEGIN; DELETE FROM t;'
+    const { diagnoses } = await lookedInto(text, NO_LIE, subject, ORACLES)
+    expect(diagnoses.filter(Boolean)).toEqual([
+      expect.stringMatching(/open when its client disconnects/),
+    ])
+  },
+)
 
 const COUNT = 'oracle=differential kind=affected-rows'
 
