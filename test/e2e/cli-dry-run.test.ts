@@ -103,7 +103,7 @@ test('the small questions are shown where a run would ask them', async () => {
   const shown = async (...more: readonly string[]) =>
     (await goldeneye(newPlace(), ['run', ...more, '--dry-run', '--cases', '1'])).stdout
   const all = await shown()
-  expect(all).toMatch(/^-- 1 case, \d+ small questions, \d+ statements: /m)
+  expect(all).toMatch(/^-- 1 case, \d+ small questions, \d[\d ]* statements: /m)
   expect(all).toMatch(/^CREATE SEQUENCE "?goldeneye_/m)
   expect(await shown('--reference', 'none')).toMatch(/small questions, \d+ statements: \d+ SELECT/)
   expect(await shown('--reference', 'none')).not.toContain('CREATE SEQUENCE')
