@@ -1,6 +1,7 @@
 import type { ErrorClass } from '../model/error-class.js'
 import { isSuccess, type Outcome } from '../model/outcome.js'
-import { quoteIdentifier } from '../sql/identifiers.js'
+import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
+import { firstCell } from './first-cell.js'
 
 /** What an endpoint answers where the schema exists, or another client creates it just now. */
 const TAKEN: readonly ErrorClass[] = ['catalog', 'constraint', 'transaction']
@@ -11,6 +12,7 @@ const TAKEN: readonly ErrorClass[] = ['catalog', 'constraint', 'transaction']
  */
 export class ScopeSchemas {
   private readonly mayExist = new Set<string>()
+  private readonly databases = new Map<string, string>()
 
   async create(schema: string, send: (sql: string) => Promise<Outcome>): Promise<Outcome> {
     const unless = this.mayExist.has(schema) ? 'IF NOT EXISTS ' : ''
@@ -19,5 +21,17 @@ export class ScopeSchemas {
     if (isSuccess(outcome)) this.mayExist.delete(schema)
     else if (!isTaken) this.mayExist.add(schema)
     return outcome
+  }
+
+  /** The database in which a node creates schemas, as DuckDB calls it: a server may give `current_database()` the name of the login's. */
+  async databaseOf(schema: string, node: string, send: (sql: string) => Promise<Outcome>) {
+    if (this.databases.has(node)) return this.databases.get(node)
+    const found = await send(
+      `SELECT database_name FROM duckdb_schemas() WHERE schema_name = ${quoteString(schema)}`,
+    )
+    // It is written into strings and lists of names, and must be no placeholder.
+    const name = firstCell(found)?.match(/^[^'"\\,$]+$/)?.[0]
+    if (name !== undefined) this.databases.set(node, name)
+    return name
   }
 }

@@ -44,6 +44,8 @@ export interface ContainmentRefusal {
 
 /** Keeps a case inside its own schemas and databases: every text is checked here before it is sent. */
 export class Containment {
+  /** The database that has the schemas of the case; undefined where the server has not said it. */
+  homeDatabase: string | undefined = 'memory'
   private readonly names = new CaseNames()
 
   constructor(
@@ -104,7 +106,13 @@ export class Containment {
       if (because !== undefined) return refuse(because)
       const files = withOwnFiles(statement, tokens, { ...this.rules, names: this.names })
       if ('refused' in files) return refuse(files.refused)
-      const move = moveOf(statement, tokens, this.names)
+      const {
+        homeDatabase = '',
+        names: { databases },
+      } = this
+      const move = moveOf(statement, tokens, { databases, homeDatabase, current: to.database })
+      if (!homeDatabase && to.database && move?.edits.size && !move.to.database)
+        return refuse("it goes back to the server's own database, whose name is not known")
       for (const [at, text] of [...files.edits, ...(move?.edits ?? [])]) edits.set(at, text)
       to = move?.to ?? to
     }

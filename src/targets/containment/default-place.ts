@@ -1,7 +1,7 @@
-import { identifierName } from '../../sql/identifiers.js'
+import { identifierName, quoteString } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
 import type { StatementNode } from '../../sql/names/statement-facts.js'
-import { type CaseNames, HOME, ownDatabase, ownSchema, partOf } from './case-names.js'
+import { HOME, ownDatabase, ownSchema, partOf } from './case-names.js'
 import { type DefaultPlace, HOME_PLACE } from './session-place.js'
 
 /** Replacement texts for tokens, by the index of the token; an empty text removes the token. */
@@ -13,11 +13,24 @@ export interface DefaultSchemaChange {
   readonly to: DefaultPlace
 }
 
+interface PlaceNames {
+  /** The databases that the case has attached. */
+  readonly databases: ReadonlySet<string>
+  /** The one of them that is the session's default. DuckDB looks for a schema without a database there. */
+  readonly current: string | undefined
+  readonly homeDatabase: string
+}
+
+/** A schema of the case in the server's own database, as the session has to name it. */
+function atHome(schema: string, { current, homeDatabase }: PlaceNames): string {
+  return current === undefined ? schema : `"${homeDatabase}".${schema}`
+}
+
 /** Handles USE, SET search_path, SET schema, RESET search_path and DISCARD ALL; undefined for all others. */
 export function moveOf(
   statement: StatementNode,
   tokens: readonly Token[],
-  names: CaseNames,
+  names: PlaceNames,
 ): DefaultSchemaChange | undefined {
   const { rule, start, end } = statement
   if (rule === 'UseStatement') {
@@ -32,7 +45,7 @@ export function moveOf(
   if (rule === 'ResetStatement' && isPlace(tokens[end - 1])) {
     const edits: TokenEdits = new Map([
       [start, 'SET'],
-      [end - 1, `search_path = '${HOME}'`],
+      [end - 1, `search_path = '${atHome(HOME, names)}'`],
     ])
     return { edits, to: HOME_PLACE }
   }
@@ -58,7 +71,7 @@ function valuesFrom(tokens: readonly Token[], start: number): number {
 function searchPath(
   tokens: readonly Token[],
   { start, end }: { readonly start: number; readonly end: number },
-  names: CaseNames,
+  names: PlaceNames,
 ): DefaultSchemaChange {
   const edits: TokenEdits = new Map()
   const places: DefaultPlace[] = []
@@ -72,8 +85,11 @@ function searchPath(
       edits.set(at, `'${found.map(({ text }) => text).join(',')}'`)
       places.push(...found.flatMap(({ to }) => to ?? []))
     } else {
-      const found = isDefault ? { text: `'${HOME}'`, to: HOME_PLACE } : placeNamed([token], names)
-      edits.set(at, found.text)
+      const found = isDefault
+        ? { text: `'${atHome(HOME, names)}'`, to: HOME_PLACE }
+        : placeNamed([token], names)
+      const isQualified = !isDefault && found.text.includes('.')
+      edits.set(at, isQualified ? quoteString(found.text) : found.text)
       places.push(found.to)
     }
   }
@@ -84,7 +100,7 @@ function searchPath(
 /** A name inside of a string: `sales`, `crm.main`, `"Sales"`. */
 function named(
   text: string,
-  names: CaseNames,
+  names: PlaceNames,
 ): { readonly text: string; readonly to?: DefaultPlace } {
   if (text === '') return { text }
   const parts = text.split('.').map((part) => tokenOf(part))
@@ -98,7 +114,7 @@ function tokenOf(text: string): Pick<Token, 'kind' | 'text'> {
 
 function placeNamed(
   tokens: readonly Pick<Token, 'kind' | 'text'>[],
-  names: CaseNames,
+  names: PlaceNames,
 ): { readonly text: string; readonly to: DefaultPlace } {
   const [first, second] = tokens.map(partOf)
   if (!first || first.isSystem || first.isTemporary)
@@ -112,8 +128,16 @@ function placeNamed(
       to: { qualifier: `${database}.${schema}`, database },
     }
   }
-  // Of `memory.main` only the schema counts: the case has no counterpart of the input's own database.
-  if (second) return placeNamed(tokens.slice(1), names)
-  const text = first.isOwn ? first.text : first.isHome ? HOME : ownSchema(first.name)
-  return { text, to: { qualifier: text } }
+  // The server's own database takes the place of the input's, as in `memory.main`.
+  if (second) {
+    const { text, to } = placeNamed(tokens.slice(1), { ...names, current: undefined })
+    return { text: text === to.qualifier && !to.database ? atHome(text, names) : text, to }
+  }
+  const { current: database } = names
+  const own = first.isOwn ? first.text : first.isHome ? HOME : ownSchema(first.name)
+  const isMain = first.name === 'main'
+  if (database === undefined || (first.isHome && !isMain))
+    return { text: atHome(own, names), to: { qualifier: own } }
+  const qualifier = `${database}.${isMain ? 'main' : own}`
+  return { text: isMain ? 'main' : own, to: { qualifier, database } }
 }

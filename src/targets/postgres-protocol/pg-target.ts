@@ -233,12 +233,19 @@ export class PgTarget implements Target {
       if (outcome && over?.aborted) break
       const node = await this.nodes.homeOf(scope)
       outcome = await this.schemas.create(scope.schema, (sql) => node.query(sql))
-      if (isSuccess(outcome)) return
+      if (isSuccess(outcome)) return this.findHome(scope, node)
       if (outcome.kind === 'error') break
       // Only a new start of the server helps, and whoever calls decides how long to wait for one.
       if (outcome.kind === 'unknown' && outcome.isInvalidated) break
     }
     throw new TargetLost(this.options.name, outcome ? reasonOf(outcome) : 'no answer')
+  }
+
+  private async findHome(scope: Scope, node: PgNode): Promise<void> {
+    const { capabilities } = this.profile
+    this.scopeOf(scope).containment.homeDatabase = capabilities.has('duckdb-catalog')
+      ? await this.schemas.databaseOf(scope.schema, node.address, (sql) => node.query(sql))
+      : undefined
   }
 
   async open(choice: NodeChoice, scope: Scope, driver?: Driver): Promise<PgSession> {

@@ -57,9 +57,12 @@ export class QuackTarget implements Target {
     // `administer` would send the same text again where its answer is lost.
     const send = (sql: string) => server.ask(ownConnection(scope), sql)
     const made = await this.schemas.create(scope.schema, send)
-    if (isSuccess(made)) return
-    await server.client.clean(scope)
-    throw new TargetLost(this.facts.name, reasonOf(made))
+    if (!isSuccess(made)) {
+      await server.client.clean(scope)
+      throw new TargetLost(this.facts.name, reasonOf(made))
+    }
+    const home = await this.schemas.databaseOf(scope.schema, this.facts.address, send)
+    this.scopeOf(scope).containment.homeDatabase = home
   }
 
   async open(node: NodeChoice, given: Scope): Promise<Session> {

@@ -342,7 +342,7 @@ test('names stay unqualified in a database of the case, where they can reach not
     'USE ${db:crm}',
     'DELETE FROM t',
     'DROP TABLE ${db:crm}.main.t',
-    'USE ${schema}; DROP TABLE ${schema}.t',
+    'USE "memory".${schema}; DROP TABLE ${schema}.t',
     'DROP TABLE ${schema}.t',
   ])
 })

@@ -1,0 +1,42 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { NO_MUTATIONS } from '../../src/faults/mutants.js'
+import { openLocalEngine } from '../../src/targets/lab/local-engine.js'
+import { startPgServer } from '../../src/targets/lab/pgwire/server.js'
+import { goldeneye, newPlace } from './cli.js'
+
+const WAYS: readonly (readonly [sql: string, place: string])[] = [
+  ['USE memory', 'home'],
+  ['USE memory.main', 'home'],
+  ['USE memory.sales', 'sales'],
+  ['RESET search_path', 'home'],
+  ['SET search_path = DEFAULT', 'home'],
+  ["SET search_path = 'memory.main'", 'home'],
+  ['USE main', 'crm'],
+  ['CREATE SCHEMA inside; USE inside; USE memory', 'home'],
+]
+
+test('a script comes back from an attached database, whatever the server calls its own', async () => {
+  const place = newPlace()
+  const engine = await openLocalEngine({ path: join(place.folder, 'our shop.duckdb') })
+  const server = await startPgServer({
+    host: '127.0.0.1',
+    port: 0,
+    engine,
+    mutations: NO_MUTATIONS,
+  })
+  onTestFinished(async () => {
+    await server.close()
+    await engine.close()
+  })
+  // Each table has a column of its own, so a query in the wrong place fails.
+  const script = `CREATE TABLE t (home INTEGER); CREATE SCHEMA sales; CREATE TABLE sales.t (sales INTEGER);
+ATTACH ':memory:' AS crm; CREATE TABLE crm.t (crm INTEGER);
+${WAYS.map(([sql, column]) => `USE crm; ${sql}; SELECT ${column} FROM t;`).join('\n')}
+DETACH crm;`
+  writeFileSync(join(place.folder, 'use.sql'), script)
+  const url = `postgres://u@127.0.0.1:${server.port}/db`
+  const { stdout } = await goldeneye(place, ['replay', 'use.sql', '--subject', url])
+  expect(stdout).toContain('0 findings after 1 case, 32 statements (100 % executed on both)')
+})
