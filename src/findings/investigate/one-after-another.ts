@@ -25,9 +25,12 @@ export async function oneAfterAnother(
   if (!concurrent || oracle.needsRepetition) return undefined
   const run = async (steps: readonly Step[]) => {
     const trial = await tryPlan({ ...plan, steps, features: [] }, sides, oracles, settings)
-    // A wrong tag is in every replay, and is not why a commit was lost.
+    // A wrong tag is in every replay, and is not why a commit was lost. Binary in place of text is why a value is misread.
     const all = differencesIn(trial, sides.profile)
-      .all.filter(({ key }) => key.kind === kind || !isOfReporting(key))
+      .all.filter(
+        ({ key }) =>
+          key.kind === kind || !isOfReporting(key) || (kind === 'value' && key.fault === 'binary'),
+      )
       .map(({ mismatch }) => mismatch)
     return all[0] && { trial, mismatch: all[0], kinds: all.map(({ mismatch }) => mismatch) }
   }

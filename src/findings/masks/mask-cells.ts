@@ -1,6 +1,7 @@
 import { comparableRows } from '../../judge/rows/cells.js'
 import { isUndescribed } from '../../judge/rows/compare-rows.js'
 import { diffRows } from '../../judge/rows/row-diff.js'
+import { inSentFormats } from '../../judge/rows/sent-formats.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { parseDuckType } from '../../types/duck-type.js'
@@ -19,7 +20,7 @@ export function maskCells(
   { shows, types }: { readonly shows: string; readonly types: Profile['types'] },
 ): readonly [reference: Rows, subject: Rows] {
   const { columns } = reference
-  const both = comparableRows(reference, subject, types)
+  const both = comparableRows(reference, inSentFormats(subject, reference), types)
   const isKnown = (ours: Row, theirs: Row, at: number) =>
     mannerAt(ours, theirs, columns[at], at) === shows
   const mended = mendedRows(both, isKnown)

@@ -11,8 +11,19 @@ export function inSentFormats(subject: Rows, reference: Rows): Rows {
     const right = new Set(reference.rows.map((row) => row[at] ?? null))
     return { ...column, type: sentType(parseDuckType(type.name), column.type, { cells, right }) }
   })
-  const isRight = columns.every(({ type }, at) => type === subject.columns[at]?.type)
-  return isRight ? subject : { ...subject, columns }
+  const changed = columns.map(({ type }, at) => type !== subject.columns[at]?.type && type)
+  if (!changed.some(Boolean)) return subject
+  const rows = subject.rows.map((row) =>
+    row.map((cell, at) => (cell !== null && changed[at] ? recoded(cell, changed[at]) : cell)),
+  )
+  return { ...subject, columns, rows }
+}
+
+/** A cell in the other format. One in binary has a character for each byte, and one in text was decoded as UTF-8. */
+function recoded(cell: string, to: DeclaredType): string {
+  return to.kind === 'pg' && to.format === 'binary'
+    ? Buffer.from(cell).toString('latin1')
+    : Buffer.from(cell, 'latin1').toString()
 }
 
 function sentType(
@@ -21,11 +32,14 @@ function sentType(
   { cells, right }: { readonly cells: readonly string[]; readonly right: ReadonlySet<Cell> },
 ): DeclaredType {
   const other = { ...told, format: told.format === 'binary' ? undefined : ('binary' as const) }
-  // Any four digits are an INTEGER in binary, too, so being readable is not enough.
+  // Any four characters are a number in binary, too, so being readable is not enough: `+Inf` is a wrong text, and no 7e-13.
+  const isText = cells.every((cell) => /^[ -~]+$/.test(cell))
   const fitOf = (from: typeof told) => {
     const read = cellDecoder(type, from)
-    if (cells.some((cell) => read(cell) === undefined)) return 0
-    return cells.every((cell) => right.has(read(cell) ?? '')) ? 2 : 1
+    const values = cells.map((cell) => read(from === told ? cell : recoded(cell, from)))
+    if (values.every((value) => value !== undefined && right.has(value))) return 2
+    if (isText && from.format === 'binary') return -1
+    return values.includes(undefined) ? 0 : 1
   }
   const fit = fitOf(told)
   return fit < 2 && fitOf(other) > fit ? other : told

@@ -263,11 +263,6 @@ test.each<[string, subject: Outcome, summary: string | undefined]>([
     'results come in binary where the client has asked for text',
   ],
   [
-    'binary that is described as text',
-    sent(701, {}, ONE_AND_A_HALF, null),
-    'results are described as text and come as binary',
-  ],
-  [
     'text that is described as binary',
     sent(701, BINARY, '1.5', null),
     'results are described as binary and come as text',

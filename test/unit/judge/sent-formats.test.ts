@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+import { maskCells } from '../../../src/findings/masks/mask-cells.js'
+import { compareRows } from '../../../src/judge/rows/compare-rows.js'
+import type { Row, Rows } from '../../../src/model/outcome.js'
+import { generic } from '../../../src/targets/profile/generic.js'
+
+const RULES = { comparison: { rows: 'bag', because: 'a test' }, profile: generic } as const
+
+function right(types: readonly string[], row: Row): Rows {
+  const columns = types.map((name) => ({ name: 'v', type: { kind: 'duckdb', name } }) as const)
+  return { kind: 'rows', columns, rows: [row] }
+}
+
+function sent(oids: readonly number[], row: Row, format?: 'binary'): Rows {
+  const columns = oids.map(
+    (oid) => ({ name: 'v', type: { kind: 'pg', oid, modifier: -1, format } }) as const,
+  )
+  return { kind: 'rows', columns, rows: [row] }
+}
+
+test('text beyond ASCII that is described as binary is no wrong value', () => {
+  const subject = sent([1009], [Buffer.from('{𝄞}').toString('latin1')], 'binary')
+  const { difference } = compareRows(right(['VARCHAR[]'], ['["𝄞"]']), subject, RULES)
+  expect(difference?.summary).toBe('results are described as binary and come as text')
+})
+
+test.each([undefined, 'binary'] as const)(
+  'a wrong text of four characters is no FLOAT in binary; described as %s',
+  (format) => {
+    const { difference } = compareRows(
+      right(['FLOAT'], ['inf']),
+      sent([700], ['+Inf'], format),
+      RULES,
+    )
+    expect(difference?.summary).toBe('(inf) became (not FLOAT: +Inf)')
+  },
+)
+
+test('beside a wrong value, a column in the wrong format is no second one', () => {
+  const [reference, subject] = maskCells(
+    right(['INTEGER', 'VARCHAR'], ['0', '']),
+    sent([23, 25], ['0', null], 'binary'),
+    { shows: 'VARCHAR: empty became NULL', types: generic.types },
+  )
+  expect(subject.rows).toEqual(reference.rows)
+})
+
+// Only bytes that are UTF-8 get this far in a column that is described as text.
+test.each([
+  ['DOUBLE', 701, '2', '4000000000000000'],
+  ['INTEGER', 23, '50089', '0000c3a9'],
+])('binary that is described as text: %s', (type, oid, value, hex) => {
+  const subject = sent([oid], [Buffer.from(hex, 'hex').toString()])
+  const { difference } = compareRows(right([type], [value]), subject, RULES)
+  expect(difference?.summary).toBe('results are described as text and come as binary')
+})
