@@ -49,8 +49,9 @@ function undecided(evidence: Evidence): Verdict | undefined {
   if (kept) return inconclusive(`step ${kept.stepIndex + 1} was sent to one side alone`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]
-    const lost = history.records.find((record) =>
-      record.outcomes.some((outcome) => outcome.kind === 'unknown'),
+    const lost = history.records.find(
+      (record) =>
+        !record.isReopened && record.outcomes.some((outcome) => outcome.kind === 'unknown'),
     )
     if (lost) return inconclusive(`step ${lost.stepIndex + 1} on the ${side} is unknown`)
     for (const report of history.state) {

@@ -1,7 +1,7 @@
 import type { StepRecord } from '../model/history.js'
 import type { Reply, Unknown } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
-import { statementKind } from '../sql/statement-kind.js'
+import { isRead, statementKind } from '../sql/statement-kind.js'
 
 /** Whether a statement of the plan lost the last connection: no cancel request, and no refused connection. */
 export function endsConnection({ steps }: Plan, records: readonly StepRecord[]): boolean {
@@ -28,6 +28,15 @@ export function lostIn({ outcomes }: Pick<StepRecord, 'outcomes'>): Unknown | un
   const last = outcomes.at(-1)
   if (last?.kind !== 'unknown' || last.reason === 'timeout') return undefined
   return last.isTooLarge ? undefined : last // goldeneye itself closed the connection when the answer was too large.
+}
+
+/** Whether a query has lost its connection. After a protocol violation, the rest of its answer may still come. */
+export function isLostRead(step: Step, reply: Reply): boolean {
+  const lost = lostIn(reply)
+  const isLost = lost
+    ? lost.reason === 'connection-lost' && lost.isSent !== false
+    : reply.outcomes.at(-1)?.kind === 'violation'
+  return isLost && step.kind === 'statement' && isRead(step.statement.sql)
 }
 
 /** Whether the connection was lost before a COMMIT was answered, so that nobody knows whether it was applied. */

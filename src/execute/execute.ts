@@ -11,7 +11,7 @@ import { BlockedWriters, waitersBehind } from './blocked-writers.js'
 import { Checks } from './checks.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import type { PostgresEmulation } from './dialect-session.js'
-import { endsConnection, isLostCommit, lostIn } from './ends-connection.js'
+import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
 import { NodeFaults } from './node-faults.js'
 import { OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
@@ -28,9 +28,7 @@ export interface Execution extends PostgresEmulation {
   readonly checks?: readonly Check[]
   /** Only for the reference: finds out what else would have been a right answer. */
   readonly allowedRows?: AllowedRowsFinder
-  /** Whether a session continues with a new connection where it had no state that is lost with the old one. */
-  readonly reopens?: boolean
-  /** Called once, as soon as a connection is lost while the plan uses it, with the records up to there. */
+  /** Called as soon as a connection is lost while the plan uses it, with the records up to there. */
   readonly onLost?: (lost: LostConnection) => void
   /** Called where the limits' signal was aborted before a statement was answered. */
   readonly onCut?: (lost: LostConnection) => void
@@ -120,11 +118,6 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
     if (target.writersWait) await ahead.start(waitersBehind(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)
     if (step.kind === 'statement') sessions.answered(step.session, step.statement, reply)
-    const isReopened =
-      execution.reopens === true &&
-      hasLostConnection(reply) &&
-      !isLostCommit(step, reply) &&
-      (await sessions.replace(step.session, execution.limits))
     const allowed = await findAllowedRows(step, reply, {
       session: sessions.get(step.session),
       execution,
@@ -132,9 +125,13 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
     const reports = await target.log?.read()
     const seen = { ...(allowed && { allowed }), ...(reports && { reports }) }
     const record = { stepIndex, session: step.session, ...reply, ...seen }
-    records.push(isReopened ? { ...record, isReopened } : record)
+    records.push(record)
     losses.look({ plan, records })
     if (isCut(reply, execution.limits)) execution.onCut?.({ plan, records })
+    if (isLostRead(step, reply) && (await sessions.replace(step.session, execution.limits))) {
+      records[stepIndex] = { ...record, isReopened: true }
+      losses.isTold = false
+    }
     // As a real client would, the session continues with a new connection, to find out whether its commit was
     // applied.
     if (isLostCommit(step, reply)) await sessions.reopen(step.session, execution.limits)
@@ -194,11 +191,6 @@ async function executeStep(step: Step | undefined, sessions: OpenSessions, execu
   }
 }
 
-/** After a protocol violation a connection cannot be used any more, so it counts as lost. */
-function hasLostConnection(reply: Reply): boolean {
-  return reply.outcomes.at(-1)?.kind === 'violation' || lostIn(reply)?.reason === 'connection-lost'
-}
-
 function isCut({ outcomes }: Reply, { signal }: Limits): boolean {
   const last = outcomes.at(-1)
   const isLate = last?.kind === 'unknown' && last.reason === 'timeout' && last.isSent !== false
@@ -213,9 +205,9 @@ const CLOSED: Reply = {
   status: undefined,
 }
 
-/** Reports only the first lost connection of an execution, because later losses may be a consequence of it. */
+/** Reports no lost connection after one that was not replaced, because it may be a consequence. */
 class Losses {
-  private isTold = false
+  isTold = false
 
   constructor(private readonly onLost: Execution['onLost']) {}
 

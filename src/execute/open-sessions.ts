@@ -1,7 +1,7 @@
 import { AssertionFailure, TargetLost } from '../model/errors.js'
 import { isSuccess, type Outcome, type Reply } from '../model/outcome.js'
 import type { SessionSpec } from '../model/plan.js'
-import type { Statement } from '../model/statement.js'
+import { type Statement, statement } from '../model/statement.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
 import { leavesSessionState } from '../sql/session-state.js'
 import { splitStatements } from '../sql/split.js'
@@ -90,21 +90,14 @@ export class OpenSessions {
     await Promise.all([...this.open_.keys()].map((name) => this.reopen(name, limits)))
   }
 
-  /** False where the session has lost more than settings, or none can be opened: then the old one answers on. */
+  /** Whether the session goes on as before with a new connection. It does not where it had more than settings, or the server is gone. */
   async replace(name: string, limits: Limits): Promise<boolean> {
     if (this.states.get(name)?.isReplaceable === false) return false
-    const old = this.open_.get(name)
-    this.open_.delete(name)
-    try {
-      await this.open(name)
-    } catch (error) {
+    await this.reopen(name, limits).catch((error) => {
       if (!(error instanceof TargetLost)) throw error
-      if (old) this.open_.set(name, old)
-      return false
-    }
-    await old?.session.close()
-    await this.restoreSettings(name, limits)
-    return true
+    })
+    const reply = await this.get(name)?.session.send(statement('SELECT 1'), limits)
+    return reply?.outcomes.every(isSuccess) === true
   }
 
   async closeAll(): Promise<void> {

@@ -45,7 +45,7 @@ export interface CaseDifferences {
 /**
  * Judges a trial again and again, each time without the difference that was found last. Nothing is executed. A difference in the
  * end state, or in what clients at once have seen, may have the cause of another. So it comes last, and counts only where all
- * others are accepted, or are in how the subject reports.
+ * others say nothing about the state.
  */
 export function differencesIn(
   trial: Trial,
@@ -65,6 +65,15 @@ export function differencesIn(
     if (blockedAt !== undefined) return { all, blockedAt }
   }
   return { all, blockedAt: undefined }
+}
+
+function leavesState(one: CaseDifference): boolean {
+  return one.known !== undefined || isOfReporting(one.key) || isSurvived(one)
+}
+
+/** Whether it is a query that lost only its connection: the session went on with a new one. */
+export function isSurvived({ evidence, mismatch }: CaseDifference): boolean {
+  return evidence.subject.records[mismatch.stepIndex ?? -1]?.isReopened === true
 }
 
 interface SearchOptions {
@@ -106,8 +115,7 @@ class Search {
       const found = this.differenceOf(mismatch, evidence)
       const isOfState = mismatch.stepIndex === undefined
       const { all } = this.options
-      if (!isOfState || found.known || all.every(({ known, key }) => known || isOfReporting(key)))
-        all.push(found)
+      if (!isOfState || found.known || all.every(leavesState)) all.push(found)
       if (isOfState) return undefined
       const without = this.without(found, next)
       if (!without) return mismatch.stepIndex

@@ -6,7 +6,7 @@ import type { CutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
-import { type CaseDifference, differencesIn } from './differences.js'
+import { type CaseDifference, differencesIn, isSurvived } from './differences.js'
 import { culprit } from './identity/signature.js'
 import { foundLoss, lossMismatch, lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
@@ -108,8 +108,12 @@ export class Losses {
     this.investigated = undefined
     const lost = await this.beyond([], settings)
     const all = [...interrupted, ...lost, ...queue]
+    // The first one names the finding, and one that the server has survived did not end it.
     return all
       .filter(({ difference }) => isSureAtOnce(difference.mismatch))
+      .sort(
+        (one, other) => Number(isSurvived(one.difference)) - Number(isSurvived(other.difference)),
+      )
       .map((one) => [one, observedText(one.difference.mismatch, because)])
   }
 

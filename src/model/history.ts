@@ -14,7 +14,7 @@ export interface StepRecord extends Reply {
   readonly session: string
   readonly invokedNs: bigint
   readonly completedNs: bigint
-  /** The session went on with a new connection, which is done only where it had no state to lose. */
+  /** This query lost its connection, and the session went on with a new one. It had no state to lose. */
   readonly isReopened?: boolean
   /** Only of the reference, where the statement's answer is one of several right ones. */
   readonly allowed?: AllowedRows

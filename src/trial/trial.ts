@@ -47,8 +47,6 @@ export interface TrialSettings {
   readonly checkpointsMax?: number
   /** Whether a COMMIT without an answer stays undetermined. Set while the lost connection itself is investigated. */
   readonly keepsLostCommits?: boolean
-  /** Whether the subject's sessions continue with new connections: an endpoint may close one at every error. */
-  readonly reopens?: boolean
   /**
    * Whether the reference runs each plan twice, so that only what it repeats is judged. Set once it was seen not to
    * repeat something.
@@ -310,7 +308,6 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
       onLost: settings.onLost,
       onCut: settings.onCut,
       onClients: settings.onClients,
-      reopens: settings.reopens,
     }),
     everyErrorFailsTransaction: dialect?.statusAfterError === 'postgres',
     batchesAreTransactions: dialect?.batches === 'transaction',

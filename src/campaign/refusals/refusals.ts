@@ -1,4 +1,3 @@
-import { isReopenedRead } from '../../findings/masks/mask-difference.js'
 import { classesOf, isRefusalOfGood, isSentAsRefusal } from '../../judge/error-class.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
@@ -104,30 +103,36 @@ export class Refusals {
   learn({ evidence }: Trial): boolean {
     if (evidence.concurrent) return false
     const needs = this.seen(evidence)
-    for (const [index, step] of evidence.plan.steps.entries())
-      this.countLost(step, evidence.subject.records[index])
     let isLearned = false
     for (const stepIndex of evidence.plan.steps.keys()) {
       const answer = refusedAt(evidence, stepIndex)
-      if (!answer) continue
+      if (!answer || evidence.subject.records[stepIndex]?.isReopened) continue
       if (!isCleanRefusal(answer)) break
       const why = `the endpoint refuses %: ${firstLine(answer.message).replaceAll('%', '')}`
       isLearned = this.add(needs[stepIndex], why) || isLearned
       if (hasFollowers(evidence, stepIndex)) break
     }
+    // A trial that is run again is not judged, so what it has lost must be sent in the same way once more.
+    if (!isLearned) this.countLosses(evidence)
     return isLearned
   }
 
-  /**
-   * Counts lost connections for each delivery. With some endpoints any statement of a delivery may lose the connection,
-   * but none does so every time.
-   */
-  private countLost(step: Step, record: StepRecord | undefined): void {
-    const isLost = record?.outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
-    if (!isLost || step.kind !== 'statement' || step.statement.delivery === 'simple') return
+  /** The steps after a lost connection that was not replaced say nothing about their deliveries. */
+  private countLosses({ plan, subject }: Evidence): void {
+    for (const { stepIndex, outcomes, isReopened = false } of subject.records) {
+      if (!outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')) continue
+      this.countLost(plan.steps[stepIndex], isReopened)
+      if (!isReopened) return
+    }
+  }
+
+  /** Gives up a delivery that never works, or whose lost connections cost the rest of their cases. */
+  private countLost(step: Step | undefined, isReopened: boolean): void {
+    if (step?.kind !== 'statement' || step.statement.delivery === 'simple') return
     const { delivery, wire } = step.statement
     const forms = [wire?.results && 'results', wire?.parameters && 'parameters'].filter(Boolean)
     const needs = [`delivery:${delivery}`, ...forms.map((form) => `wire:${delivery} ${form}`)]
+    if (isReopened && needs.every((need) => this.known.has(need))) return
     const times = count(this.lost, needs.join())
     if (times !== LOST_BY_DELIVERY_MAX) return
     const binary = forms.length > 0 ? ` with binary ${forms.join(' and ')}` : ''
@@ -255,11 +260,8 @@ function refusedAt({ plan, reference, subject }: Evidence, stepIndex: number): O
   return last && !isSuccess(last) ? last : undefined
 }
 
-/** Whether later steps may fail because of this one: it writes, or it ended its transaction or its session. */
-function hasFollowers(evidence: Evidence, stepIndex: number): boolean {
-  const { plan, subject } = evidence
-  if (isReopenedRead(evidence, stepIndex)) return false
-  if (subject.records[stepIndex]?.outcomes.at(-1)?.kind === 'unknown') return true
+/** Whether later steps may fail because this one was refused: it writes, or it has aborted its transaction. */
+function hasFollowers({ plan, subject }: Evidence, stepIndex: number): boolean {
   const step = plan.steps[stepIndex]
   const isFailed = subject.records[stepIndex]?.status === 'E'
   return isFailed || step?.kind !== 'statement' || !isRead(step.statement.sql)
@@ -275,6 +277,9 @@ const OF_NAMES: ReadonlySet<ErrorClass> = new Set(['binder', 'catalog'] satisfie
 const OF_THE_CASE =
   /\b(?:table|view|schema|relation|sequence|index|column|catalog|database|statement|portal)\b/i
 
+/** The function is there, and the endpoint has lost the type of an argument. */
+const AMBIGUOUS = /best candidate function/
+
 /** What whoever runs the endpoint has forbidden. */
 const FORBIDDEN = /\b(?:permission denied|configuration has been locked|in read-only mode)\b/i
 
@@ -286,7 +291,9 @@ function isCleanRefusal(answer: Outcome): answer is Failure {
   if (classes.some((one) => OF_LANGUAGE.has(one))) return true
   // The part after a prefix such as `Catalog Error: `.
   const said = firstLine(answer.message).replace(/^.*?\bError: /, '')
-  return classes.some((one) => OF_NAMES.has(one)) && !OF_THE_CASE.test(said)
+  return (
+    classes.some((one) => OF_NAMES.has(one)) && !OF_THE_CASE.test(said) && !AMBIGUOUS.test(said)
+  )
 }
 
 function firstLine(message: string): string {

@@ -297,7 +297,7 @@ export function hasConsequences(
   if (mismatch === 'outcome' && haveBothSucceeded(evidence, stepIndex)) return false
   if (mismatch === 'server-report')
     return evidence.subject.records[stepIndex]?.outcomes.every(isSuccess) !== true
-  if (isReopenedRead(evidence, stepIndex)) return false
+  if (evidence.subject.records[stepIndex]?.isReopened) return false
   if (mismatch === 'status' || mismatch === 'crash' || mismatch === 'hang') return true
   const { reference, subject, plan } = evidence
   const [left, right] = [reference, subject].map(({ records }) => records[stepIndex]?.status)
@@ -313,24 +313,18 @@ export function mayLeaveOtherRows(mismatch: Mismatch, evidence: Evidence): boole
   return isOfRows(mismatch.mismatch) || hasConsequences(mismatch, evidence)
 }
 
-/**
- * Whether the subject lost its connection at a statement that only reads, and the session continued with a new one.
- * Then nothing else was lost.
- */
-export function isReopenedRead({ plan, subject }: Evidence, stepIndex: number): boolean {
-  const step = plan.steps[stepIndex]
-  const isReopened = subject.records[stepIndex]?.isReopened === true
-  return isReopened && step?.kind === 'statement' && isRead(step.statement.sql)
-}
-
 /** Whether both sides succeeded, although only one may have returned rows. */
 function haveBothSucceeded({ reference, subject }: Evidence, stepIndex: number): boolean {
   return [reference, subject].every(({ records }) => records[stepIndex]?.outcomes.every(isSuccess))
 }
 
-/** Whether the session of a step gives no further answer after it. */
+/** Whether the session of a step gives no further answer after it, or only the rest of a broken one. */
 function losesConnection({ subject: { records } }: Evidence, stepIndex: number): boolean {
-  const session = records[stepIndex]?.session
+  const { session, outcomes } = records[stepIndex] ?? {}
+  const isBroken = outcomes?.at(-1)?.kind === 'violation'
   const next = records.find((record) => record.stepIndex > stepIndex && record.session === session)
-  return next?.outcomes.some(({ kind }) => kind === 'unknown') ?? false
+  return (
+    next?.outcomes.some(({ kind }) => kind === 'unknown' || (isBroken && kind === 'violation')) ??
+    false
+  )
 }

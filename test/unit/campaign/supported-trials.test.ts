@@ -107,19 +107,40 @@ SELECT a FROM t;`
     expect(reasons.join()).not.toContain('does not store')
   })
 
-  test('is a whole delivery once that has cost three connections', async () => {
-    const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
-    const run = telling((sql, _outcome, { delivery } = statement('')) =>
-      delivery === 'prepared' && sql.includes('2') ? lost : undefined,
+  const lost: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
+  const losingAt = (text: string) =>
+    telling((sql, _outcome, { delivery } = statement('')) =>
+      delivery === 'prepared' && sql.includes(text) ? lost : undefined,
     )
-    const sql = (text: string) => `-- @delivery prepared\nSELECT ${text};`
-    for (const text of ['1', '2', '32', '42']) await run(sql(text))
-    const { found, simplified } = await run(sql('1'))
+  const prepared = (text: string) => `-- @delivery prepared\nSELECT ${text};\n`
+
+  test.each([
+    ['the rest of three cases', '2', 'BEGIN;\n'],
+    ['three connections and has never worked', 'SELECT', ''],
+  ])('is a whole delivery once that has cost %s', async (_, at, before) => {
+    const run = losingAt(at)
+    for (const text of ['1', '2', '32', '42']) await run(before + prepared(text))
+    const { found, simplified } = await run(prepared('1'))
     const because = 'the endpoint lost 3 connections at the delivery prepared'
     expect({ found, simplified }).toEqual({
       found: undefined,
       simplified: [{ what: 'statement', because, count: 1 }],
     })
+  })
+
+  test.each([
+    ['single queries lose their connections', ''],
+    ['several statements come after one lost connection', 'BEGIN;\n'],
+  ])('is no delivery where %s', async (_, before) => {
+    const run = losingAt('2')
+    await run(before + ['1', '2', '32', '42'].map(prepared).join(''))
+    expect(await run(prepared('1'))).toMatchObject({ simplified: [] })
+  })
+
+  test('is a finding where the type of an argument was lost', async () => {
+    const message = 'Binder Error: Could not choose a best candidate function for the function call'
+    const run = refusing(/\+/, { kind: 'error', errorClass: 'binder', message })
+    expect(await run('SELECT 1 + 1;')).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
   test('is a finding where the profile says all that there is to say', async () => {
