@@ -202,7 +202,7 @@ class Campaign {
       if (this.findings.isEmpty && this.left.size === 0) this.log.settled()
       const end = this.reasonToStop()
       if (end) return this.afterTime(end)
-      if (this.isTimeToLook && (await this.findings.next())) continue
+      if (this.isTimeToLook && (await this.findings.next(this.isGraveFirst))) continue
       const cases = this.takeCases()
       if (cases.length > 0) await this.runCases(cases)
       else if (!(await this.findings.next())) return undefined
@@ -224,7 +224,7 @@ class Campaign {
       await this.runCase({ id, ...this.known.withoutKnownReads(plan) }, this.questionTrials)
       // With --max-findings a grave difference is looked into at once, because it may end the run.
       while (budget.maxFindings !== undefined && findings.isUrgent && !this.reasonToStop())
-        await findings.next()
+        await findings.next(true)
     }
   }
 
@@ -248,7 +248,7 @@ class Campaign {
     const mayNotCount = !known.isEmpty || options.baseline !== undefined
     const mustGoOn = () =>
       findings.isUrgent || (mayNotCount && findings.count === 0 && !findings.isEmpty)
-    while (end === TIME_IS_UP && mustGoOn() && !options.stop.aborted) await findings.next()
+    while (end === TIME_IS_UP && mustGoOn() && !options.stop.aborted) await findings.next(true)
     return end
   }
 

@@ -14,7 +14,12 @@ import { judgedAsRepeated } from './attribution/reference-stability.js'
 import { Causes } from './causes.js'
 import { type CaseDifference, type CaseDifferences, differencesIn } from './differences.js'
 import { answersId } from './identity/answers-id.js'
-import { constantFault, type DifferenceKey, symptomOf } from './identity/difference-key.js'
+import {
+  constantFault,
+  type DifferenceKey,
+  isOfAnyStatement,
+  symptomOf,
+} from './identity/difference-key.js'
 import { culprit } from './identity/signature.js'
 import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
@@ -185,10 +190,11 @@ export class Findings {
     return differencesIn(trial, this.sides.profile, this.options.known)
   }
 
-  /** The trial without what the reference does not repeat, if it shows anything new. */
+  /** The trial without what the reference does not repeat, if it shows anything new that depends on the reference's values. */
   private async withoutUnrepeated(trial: Trial): Promise<Trial> {
     const { evidence } = trial
-    const isNew = (one: CaseDifference) => !one.known && !this.explaining(one)
+    const isNew = (one: CaseDifference) =>
+      !one.known && !isOfAnyStatement(one.key) && !this.explaining(one)
     if (evidence.unrepeated || evidence.concurrent || isAbsent(this.sides.reference.facts))
       return trial
     if (!mismatchOf(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
@@ -221,8 +227,8 @@ export class Findings {
   }
 
   /** Looks into the gravest difference; false where none waits. Throws TargetLost and Interrupted. */
-  async next(): Promise<boolean> {
-    const waiting = this.queue.take()
+  async next(isUrgentFirst = false): Promise<boolean> {
+    const waiting = this.queue.take(isUrgentFirst)
     if (!waiting) return false
     const { difference } = waiting
     const cause = this.explaining(difference)

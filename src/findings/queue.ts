@@ -1,5 +1,6 @@
 import { gravityOf, MAY_WAIT } from '../model/gravity.js'
 import type { CaseId } from '../model/plan.js'
+import { QUESTIONS } from '../report/case-tables.js'
 import type { Trial } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
 import { formOf, isOfAnyStatement, symptomOf } from './identity/difference-key.js'
@@ -49,9 +50,10 @@ export class Queue {
     return before === undefined
   }
 
-  /** The gravest one, but not always of the same symptom. */
-  take(): WaitingDifference | undefined {
-    const [next] = this.all
+  /** The gravest one, but not always of the same symptom. With `isUrgentFirst`, none that may wait comes in between. */
+  take(isUrgentFirst = false): WaitingDifference | undefined {
+    const { all } = this
+    const next = all.find((one) => isUrgentFirst && gravity(one) < MAY_WAIT) ?? all[0]
     if (!next) return undefined
     const symptom = symptomOf(next.difference.key)
     this.taken.set(symptom, (this.taken.get(symptom) ?? 0) + 1)
@@ -69,8 +71,10 @@ export class Queue {
 
   private turnOf(one: WaitingDifference): number {
     const times = this.taken.get(symptomOf(one.difference.key)) ?? 0
+    // Of those that may wait, the small questions come first, in their order: each takes a second, and explains larger cases.
+    const isEarly = gravity(one) >= MAY_WAIT && one.from.workload === QUESTIONS
     // Of one symptom that fills the queue, others of the next classes come in between.
-    return gravity(one) + times / 2
+    return (isEarly ? MAY_WAIT - 1 / gravity(one) : gravity(one)) + times / 2
   }
 }
 

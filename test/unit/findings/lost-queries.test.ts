@@ -1,0 +1,100 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { differencesIn } from '../../../src/findings/differences.js'
+import { Queue } from '../../../src/findings/queue.js'
+import type { Target } from '../../../src/model/target.js'
+import { QUESTIONS } from '../../../src/report/case-tables.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { tryPlan } from '../../../src/trial/trial.js'
+import { lyingTarget, mistakenTarget, wrongCells } from '../campaign/lying-target.js'
+import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { FROM } from './recorded.js'
+
+const two = twoDuckDBs('lost')
+
+/** As a server that ends a connection, or its process, at the type BIT. */
+function endingAtBit(what: 'connection' | 'process', target: Target = two.honest): Target {
+  let isDown = false
+  const open: Target['open'] = (...where) => {
+    let isClosed = isDown
+    return lyingTarget(target, (sql) => {
+      const lost = { kind: 'unknown', reason: 'connection-lost', detail: '' } as const
+      if (isClosed) return { ...lost, isSent: false }
+      isClosed = sql.includes('BIT')
+      isDown = isClosed && what === 'process'
+      return isClosed ? lost : undefined
+    }).open(...where)
+  }
+  return { ...lyingTarget(target, () => undefined), open }
+}
+
+async function tried(text: string, subject: Target) {
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const trial = await tryPlan(
+    parseCase(text, 'a.sql').plan,
+    sides,
+    [differential, state],
+    two.settings,
+  )
+  const { all, blockedAt } = differencesIn(trial, duckdb)
+  return { trial, all, blockedAt, kinds: all.map(({ key }) => key.kind) }
+}
+
+const LOST = "SELECT '1'::BIT;"
+
+test('one run shows a wrong value after many queries that lose their connections', async () => {
+  const subject = endingAtBit(
+    'connection',
+    lyingTarget(
+      two.honest,
+      wrongCells('DATE', () => null),
+    ),
+  )
+  const { kinds } = await tried(`${LOST.repeat(10)} SELECT DATE '2024-01-02';`, subject)
+  expect(kinds).toEqual([...Array(10).fill('crash'), 'value'])
+})
+
+test('the new connection has the settings of the old one', async () => {
+  const text = `SET VARIABLE answer = 42; ${LOST} SELECT getvariable('answer');`
+  const { kinds, blockedAt } = await tried(text, endingAtBit('connection'))
+  expect({ kinds, blockedAt }).toEqual({ kinds: ['crash'], blockedAt: undefined })
+})
+
+test('a lost query does not hide a wrong end state', async () => {
+  const subject = endingAtBit(
+    'connection',
+    mistakenTarget(two.honest, (sql) => sql.replace('7', '8')),
+  )
+  const { kinds } = await tried(`${LOST} CREATE TABLE t AS SELECT 7 AS i;`, subject)
+  expect(kinds).toEqual(['crash', 'state'])
+})
+
+test.each([
+  ['connection', `BEGIN; ${LOST}`],
+  ['connection', `CREATE TEMP TABLE t (i INTEGER); ${LOST}`],
+  ['connection', 'SELECT 0; CREATE TABLE t (b BIT);'],
+  ['process', `SELECT 0; ${LOST}`],
+] as const)('nothing is judged after the end of the %s in %s', async (what, text) => {
+  const { kinds, blockedAt } = await tried(`${text} FROM t; SELECT 2;`, endingAtBit(what))
+  expect({ kinds, blockedAt }).toEqual({ kinds: ['crash'], blockedAt: 1 })
+})
+
+/** The kinds in the order of the queue: five lost queries, an error of a workload, and a type of a question. */
+async function taken(isUrgentFirst: boolean) {
+  const { trial, all } = await tried(LOST.repeat(7), endingAtBit('connection'))
+  const queue = new Queue()
+  for (const [at, one] of all.entries()) {
+    const kind = (['outcome', 'type'] as const)[at] ?? one.key.kind
+    const difference = { ...one, key: { ...one.key, kind, skeleton: `${at}` } }
+    const from = kind === 'type' ? { ...FROM, workload: QUESTIONS } : FROM
+    queue.add({ difference, others: all, trial, from })
+  }
+  return all.map(() => queue.take(isUrgentFirst)?.difference.key.kind).join(' ')
+}
+
+test('many lost queries give way to lesser differences, those of questions first, until time is short', async () => {
+  expect(await taken(false)).toBe('crash crash type outcome crash crash crash')
+  expect(await taken(true)).toBe('crash crash crash crash crash type outcome')
+})
