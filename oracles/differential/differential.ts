@@ -152,11 +152,30 @@ function judgeStep(evidence: Evidence, stepIndex: number, rules: CaseRules): Ver
       const because = `a statement was not answered while the transaction of session ${holder} was open`
       return { kind: 'inconclusive', because, stepIndex, ignored }
     }
-    if (compared.kind === 'different') {
+    if (compared.kind !== 'different') continue
+    if (
+      compared.difference.mismatch !== 'error-class' ||
+      !isAbortedFirst(evidence, stepIndex, answer)
+    )
       return { kind: 'mismatch', ...compared.difference, stepIndex, ignored }
-    }
+    ignored.push({ what: 'error class', because: 'the transaction was aborted before' })
   }
   return profile.status === 'untold' ? agree(ignored) : compareStatus(reference, subject, ignored)
+}
+
+/** In an aborted transaction DuckDB may report a statement's own error first, and PostgreSQL reports the transaction. Both are right. */
+function isAbortedFirst(
+  { reference, subject }: Evidence,
+  stepIndex: number,
+  answer: number,
+): boolean {
+  const { session } = reference.records[stepIndex] ?? {}
+  const before = reference.records.slice(0, stepIndex).findLast((one) => one.session === session)
+  const [left, right] = [reference, subject].map(({ records }) => {
+    const outcome = records[stepIndex]?.outcomes[answer]
+    return outcome?.kind === 'error' && /transaction is aborted/i.test(outcome.message)
+  })
+  return answer === 0 && before?.status === 'E' && !left && right === true
 }
 
 /** A server may execute only one of several statements in one text. Which answer is whose is then not known. */

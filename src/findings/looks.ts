@@ -113,7 +113,9 @@ export const UNREDUCED = 'unreduced'
 /** What the server does wrong, as far as a smallest case says more than its features. */
 export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
   const diagnosed =
-    diagnosis === UNSENT ? unsent(plan, key) : diagnosis?.replace('START TRANSACTION', 'BEGIN')
+    diagnosis === UNSENT
+      ? unsent(plan, key)
+      : diagnosis?.replace('START TRANSACTION', 'BEGIN').replace('RESET', 'SET')
   const isNotBegun = key.shows === NOT_BEGUN && plan.steps.length === 1
   return [
     diagnosed,

@@ -56,6 +56,10 @@ const WAYS: readonly Statement[] = [
     delivery: 'extended',
     params: [{ type: 'INTEGER', text: '41' }],
   }),
+  statement('SELECT $1::VARCHAR IS NULL AS b', {
+    delivery: 'extended',
+    params: [{ type: 'VARCHAR', text: null }],
+  }),
   statement('SELECT i FROM range(5) AS r(i)', { delivery: 'extended', wire: { fetchRows: 2 } }),
   // PostgreSQL cuts names at 63 bytes, and a buffer may cut a value at 1 MiB.
   statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),

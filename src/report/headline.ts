@@ -11,6 +11,8 @@ const HEADLINE_LENGTH_MAX = 200
 const STATEMENT_LENGTH_MAX = 70
 const CHANGED_LENGTH_MAX = 30
 const NAMES_MAX = 4
+/** The wrong value comes after its types, and must still fit. */
+const TYPES_LENGTH_MAX = 45
 
 /** These judge a promise and compare no answers, so their summary says what a client suffers. */
 const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation']
@@ -118,7 +120,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const alike = shows.filter((one) =>
       isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`),
     )
-    const types = listed([...new Set([type, ...typesIn(alike)])])
+    const types = listed([...new Set([type, ...typesIn(alike)])], TYPES_LENGTH_MAX)
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
@@ -127,7 +129,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (text === undefined) return `a wrong value of type ${types}${manner}: ${summary}${where}`
     const sent = `${right} is sent as ${text || 'an empty text'}${withDelivery(stepOf(finding))}`
     // Only where a client was seen to misread such a text is that claimed.
-    return reads === undefined
+    return reads === undefined || reads.startsWith(' (oid ')
       ? `values of type ${types} are not written as PostgreSQL or DuckDB writes them: ${sent}`
       : `clients misread values of type ${types}: ${sent}${reads}`
   },
@@ -223,9 +225,10 @@ function withoutNumbers(tag: string): string {
   return tag.replaceAll(/ n\b/g, '')
 }
 
-function listed(names: readonly string[]): string {
-  const shown = names.slice(0, NAMES_MAX).join(', ')
-  const rest = names.length - NAMES_MAX
+function listed(names: readonly string[], lengthMax = HEADLINE_LENGTH_MAX): string {
+  const fits = (at: number) => at === 0 || names.slice(0, at + 1).join(', ').length <= lengthMax
+  const first = names.slice(0, NAMES_MAX).filter((_, at) => fits(at))
+  const [shown, rest] = [first.join(', '), names.length - first.length]
   return rest > 0 ? `${shown} and ${plural(rest, 'other')}` : shown
 }
 

@@ -8,10 +8,14 @@ function isSameChange(accepted: string, seen = ''): boolean {
   return accepted === seen || (isCut && accepted.startsWith(seen.slice(0, -1)))
 }
 
-/** Earlier versions made cases smaller with DECIMAL(18) in place of DECIMAL. */
+/** Earlier versions made cases smaller with DECIMAL(18) in place of DECIMAL, and left some single values in a VALUES list. */
 function isSameSkeleton(accepted: string, seen: string): boolean {
   const plain = (text: string) => text.replaceAll('DECIMAL(INTEGER)', 'DECIMAL')
-  return accepted === seen || plain(accepted) === plain(seen)
+  const alone = accepted.replace(
+    /^SELECT \* FROM \(VALUES \((VARCHAR::.*?)\)(?:, \(\w+\))*\)$/,
+    'SELECT $1',
+  )
+  return [accepted, alone].some((one) => plain(one) === plain(seen))
 }
 
 function isSameShow(accepted: string, key: DifferenceKey): boolean {

@@ -1,6 +1,6 @@
 import { isOfRows } from '../../model/gravity.js'
 import type { Evidence, History, StepRecord } from '../../model/history.js'
-import { type Plan, planOfSessions } from '../../model/plan.js'
+import { type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
 import type { Target } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -20,8 +20,9 @@ interface Hypothesis {
 }
 
 /**
- * Names a fault that looks different in every statement that shows it: sessions have no connection of their own, or an earlier
- * statement has no effect. It is the first with which the reference answers as the subject did. Throws TargetLost and Interrupted.
+ * Names a fault that looks different in every statement that shows it: sessions have no connection of their own, a NULL parameter
+ * is lost, or an earlier statement has no effect. It is the first with which the reference answers as the subject did.
+ * Throws TargetLost and Interrupted.
  */
 export async function diagnosisOf(
   found: FoundMismatch,
@@ -30,14 +31,15 @@ export async function diagnosisOf(
 ): Promise<string | undefined> {
   const { reference, subject, profile } = sides
   const { evidence } = found.trial
-  if (isAbsent(reference.facts) || evidence.concurrent || evidence.plan.steps.length < 2)
-    return undefined
-  const fault = await connectionFaultOf(sides, settings)
+  if (isAbsent(reference.facts) || evidence.concurrent) return undefined
+  const fault =
+    evidence.plan.steps.length > 1 ? await connectionFaultOf(sides, settings) : undefined
   const ofConnection: readonly Hypothesis[] = fault
     ? [{ ...fault, plan: fault.imitated(evidence.plan) }]
     : []
   for (const { diagnosis, plan, begin } of [
     ...ofConnection,
+    ...withEmptyParameters(evidence.plan),
     ...withoutEffect(evidence, found.mismatch),
   ]) {
     if (begin !== undefined && !(await isIgnored(begin, subject, settings))) continue
@@ -49,6 +51,19 @@ export async function diagnosisOf(
       return diagnosis
   }
   return undefined
+}
+
+/** On the wire, NULL and the empty text differ only in their length, -1 and 0. */
+function withEmptyParameters(plan: Plan): readonly Hypothesis[] {
+  if (!statementsOf(plan).some(({ params }) => params.some(({ text }) => text === null))) return []
+  const steps = plan.steps.map((step) => {
+    if (step.kind !== 'statement') return step
+    const params = step.statement.params.map((one) =>
+      one.text === null ? { type: 'VARCHAR', text: '' } : one,
+    )
+    return { ...step, statement: { ...step.statement, params } }
+  })
+  return [{ diagnosis: 'a NULL parameter is taken for an empty text', plan: { ...plan, steps } }]
 }
 
 /** Some servers report no transaction and have one. Outside of one, each statement has another number. */
@@ -136,8 +151,11 @@ function isAsSubject(
     { evidence: asIf, verdicts: [{ oracle, verdict }] },
     profile,
   )
-  const isAlike = all.every(({ key }) => key.kind !== mismatch && isOfReporting(key))
-  return isAlike && blockedAt === undefined && verdict.kind !== 'inconclusive'
+  // A server that closes the connection at every error does so at the one that the fault has caused, too.
+  const isAsError =
+    mismatch === 'crash' && errorIn(evidence.reference.records[stepIndex]) === undefined
+  const isAlike = all.every(({ key }) => (isAsError || key.kind !== mismatch) && isOfReporting(key))
+  return isAlike && (isAsError || blockedAt === undefined) && verdict.kind !== 'inconclusive'
 }
 
 /** Two errors of one class may say the opposite: that there is no transaction, and that it is aborted. */

@@ -9,6 +9,7 @@ import { isTextual } from '../../types/opaque-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../../values/canonical-tree.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { simplerTypes } from '../../values/simpler-types.js'
+import { evidenceOf } from '../identity/seen-in.js'
 import { culprit } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
@@ -31,7 +32,7 @@ export function literalQueries(
   mismatch: Mismatch,
   types: Profile['types'],
 ): readonly string[] {
-  const values = valuesOf(evidence, mismatch, types)
+  const values = valuesOf(evidenceOf(mismatch, evidence), mismatch, types)
   // The reference may have an answer that cannot be read. Then the statement's text says what is in it.
   const written = () => culprit(mismatch, evidence.plan).match(SCALAR_LITERAL) ?? []
   const found = isUnanswered(mismatch)
@@ -78,15 +79,14 @@ function wrongValues(
   theirs: Outcome | undefined,
   types: Profile['types'],
 ): readonly Value[] {
-  return differingCells(ours, theirs, types).flatMap(({ column, reference, subject }) => {
-    if (column.type.kind !== 'duckdb') return []
-    const type = column.type.name
-    // The subject's value may not be readable, so it is searched as a text. What is not in it comes first.
-    const isThere = ({ cell }: Value) => Number(subject?.includes(cell ?? 'NULL') ?? false)
-    const whole = { cell: reference, type }
-    const parts = partsOf(whole).toSorted((one, other) => isThere(one) - isThere(other))
-    return [...parts.slice(0, VALUES_MAX - 1), whole]
-  })
+  // The mismatch is that of the first cell. Other cells of its row may have faults of their own.
+  const [first] = differingCells(ours, theirs, types)
+  if (first?.column.type.kind !== 'duckdb') return []
+  // The subject's value may not be readable, so it is searched as a text. What is not in it comes first.
+  const isThere = ({ cell }: Value) => Number(first.subject?.includes(cell ?? 'NULL') ?? false)
+  const whole = { cell: first.reference, type: first.column.type.name }
+  const parts = partsOf(whole).toSorted((one, other) => isThere(one) - isThere(other))
+  return [...parts.slice(0, VALUES_MAX - 1), whole]
 }
 
 function columnTypes(outcome: Outcome): readonly string[] {

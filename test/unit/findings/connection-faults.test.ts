@@ -101,3 +101,13 @@ test.each([
   const sides = { reference: two.reference, subject, profile: duckdb }
   expect(await connectionFaultOf(sides, two.settings)).toBeUndefined()
 })
+
+test('a shared connection is named where the server closes in place of the error that it causes', async () => {
+  const closes: Lie = (sql, outcome) =>
+    outcome.kind === 'error'
+      ? { kind: 'unknown', reason: 'connection-lost', detail: '' }
+      : ANY_TAG(sql, outcome)
+  const text = '-- @session a\nBEGIN;\n-- @session b\nBEGIN;'
+  const { diagnoses } = await lookedInto(text, closes, withOneConnection(false))
+  expect(diagnoses).toEqual(['all sessions share one connection'])
+})

@@ -526,3 +526,75 @@ test('differences of the same form as one that waits are logged, so that known a
   const { cases, explained } = await lookedInto('SELECT 1; SELECT 2; SELECT 3;', lie)
   expect([cases.length, explained]).toEqual([1, [1, 2]])
 })
+
+test('each unreadable value of a row is reduced to itself, and not to its neighbour', async () => {
+  const text =
+    "SELECT * FROM (VALUES (DATE '2024-01-02', '01234567-89ab-cdef-0123-456789abcdef'::UUID));"
+  const lie = together(
+    wrongCells('DATE', () => 'not DATE: Jan 2'),
+    wrongCells('UUID', () => 'not UUID: object'),
+  )
+  const { cases, causes } = await lookedInto(text, lie)
+  expect(cases).toEqual([
+    "SELECT '2000-01-01'::DATE",
+    "SELECT '00000000-0000-0000-0000-000000000000'::UUID",
+  ])
+  expect(causes).toBe(2)
+})
+
+test('a value that was accepted in a VALUES list stays accepted without one', async () => {
+  const known = new KnownDifferences([
+    accepted('kind=value skeleton="SELECT * FROM (VALUES (VARCHAR::DATE), (VARCHAR))"'),
+  ])
+  const lie = wrongCells('DATE', () => 'not DATE: Jan 2')
+  const found = await lookedInto(
+    "SELECT 1, DATE '2024-01-02';",
+    lie,
+    two.honest,
+    [differential],
+    known,
+  )
+  expect(found).toMatchObject({ cases: [], accepted: ['accepted'] })
+})
+
+test('NULL parameters that arrive as empty texts are one cause of wrong values and of errors', async () => {
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    return {
+      send: (sent, limits) => {
+        const params = sent.params.map((one) =>
+          one.text === null ? { type: 'VARCHAR', text: '' } : one,
+        )
+        return session.send({ ...sent, params }, limits)
+      },
+      cancel: () => session.cancel(),
+      close: () => session.close(),
+    }
+  }
+  const text = ['$1::VARCHAR IS NULL', '$1::DATE']
+    .map((value) => `-- @delivery extended\n-- @params VARCHAR NULL\nSELECT ${value};`)
+    .join('\n')
+  const subject = { ...lyingTarget(two.honest, () => undefined), open }
+  const { causes, diagnoses } = await lookedInto(text, () => undefined, subject)
+  expect(diagnoses).toEqual(Array(2).fill('a NULL parameter is taken for an empty text'))
+  expect(causes).toBe(1)
+})
+
+test.each([
+  ["BEGIN; SELECT error('x');", 0],
+  ['BEGIN;', 1],
+])(
+  '"aborted" in place of the error of a statement after %s is %i findings',
+  async (before, count) => {
+    const message = 'TransactionContext Error: Current transaction is aborted (please ROLLBACK)'
+    const lie: Lie = (_sql, outcome) =>
+      outcome.kind === 'error' && outcome.errorClass === 'catalog'
+        ? { kind: 'error', errorClass: 'transaction', message }
+        : undefined
+    const { causes } = await lookedInto(
+      `${before}\n-- @delivery extended\nSELECT no_such_function();`,
+      lie,
+    )
+    expect(causes).toBe(count)
+  },
+)
