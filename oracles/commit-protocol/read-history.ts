@@ -180,8 +180,9 @@ class Reader {
     const claim = this.claimIn(sql, statement)
     const isOpen = this.open.has(session)
     if (claim && !isOpen) this.begin(session, stepIndex, true)
-    this.remember(session, claim)
     if (outcome.kind === 'error') this.failed(said, outcome)
+    // A refused INSERT whose transaction goes on is no part of what that commits.
+    if (outcome.kind !== 'error' || this.open.get(session)?.failed) this.remember(session, claim)
     if (claim && !isOpen) this.end(session, this.endOf(session, stepIndex))
     const catalog = latestAskedOf(sql)
     const isRead = outcome.kind === 'rows' && !statement.wire?.describeOnly
