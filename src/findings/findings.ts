@@ -1,5 +1,4 @@
 import type { LostConnection } from '../execute/execute.js'
-import { TargetLost } from '../model/errors.js'
 import type { CaseId } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { RunEvent } from '../report/events.js'
@@ -140,6 +139,7 @@ export class Findings {
     isFurther = false,
   ): Promise<{ readonly trial: Trial; readonly blockedAt: number | undefined }> {
     this.isStatusTold ||= tellsStatus(asRun.evidence.subject)
+    this.losses.reached(asRun.evidence.subject)
     const trial = await this.withoutUnrepeated(asRun)
     const { all, blockedAt } = this.differencesIn(trial)
     const lateFrom = await this.lateFrom(all, trial, from)
@@ -251,12 +251,13 @@ export class Findings {
   /** What was never answered is a finding even if it cannot be run again. The other differences are only listed. */
   async end(because?: CutShort): Promise<void> {
     const last = { ...this.settings, signal: this.options.end }
-    for (const [waiting, observed] of await this.losses.left(this.queue.all, last, because)) {
+    const left = await this.losses.left(this.queue.all, last, because)
+    for (const { waiting, observed, isFatal } of left) {
       this.queue.forget(waiting)
       const { key } = waiting.difference
       const cause = this.explaining(waiting.difference)
       // A statement that has ended the endpoint is a cause of its own. Any other goes with the last finding that looked alike.
-      const like = because instanceof TargetLost ? undefined : this.causes.lastLike(key)
+      const like = isFatal ? undefined : this.causes.lastLike(key)
       if (cause === undefined) this.asSeen(waiting, observed, like)
       else this.record.again(cause, waiting)
     }

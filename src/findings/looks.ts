@@ -201,7 +201,7 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const type = `type: ${deliveryOf(plan)} ${name.replace(/\[.*/, '[]')}`
   const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
   const manner = mannerOf(key)
-  return [binary || (manner && `${manner}, alone`), isMistaken && type, raw]
+  return [binary || (manner && `${manner}, alone`), (isMistaken || raw) && type, raw]
 }
 
 const AS_BYTES = /not UTF-8$|described as text and come as binary$/

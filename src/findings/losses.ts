@@ -1,5 +1,7 @@
 import type { LostConnection } from '../execute/execute.js'
 import { TargetLost } from '../model/errors.js'
+import type { History } from '../model/history.js'
+import { isSuccess } from '../model/outcome.js'
 import type { CaseId } from '../model/plan.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
 import type { CutShort } from '../trial/cut-short.js'
@@ -35,6 +37,8 @@ export class Losses {
   private readonly written = new Set<string>()
   /** The unanswered statement that is run again just now, so that it is lost again. */
   private investigated: WaitingDifference | undefined
+  /** When the last case began whose first statement the subject has executed. */
+  private reachedNs = 0n
 
   constructor(
     private readonly sides: Sides,
@@ -49,6 +53,19 @@ export class Losses {
 
   begin(from: CaseId): void {
     this.from = from
+  }
+
+  reached({ records: [first] }: History): void {
+    if (first?.outcomes.some(isSuccess) && first.invokedNs > this.reachedNs)
+      this.reachedNs = first.invokedNs
+  }
+
+  /** Whether the subject has answered since this difference, which has therefore not ended it for good. */
+  private isOutlived({ difference }: WaitingDifference): boolean {
+    const { evidence, mismatch } = difference
+    // Statements of goldeneye's own have no time.
+    const { completedNs = 0n } = evidence.subject.records[mismatch.stepIndex ?? -1] ?? {}
+    return isSurvived(difference) || (completedNs > 0n && completedNs < this.reachedNs)
   }
 
   add(lost: LostConnection, from = this.from): void {
@@ -98,23 +115,23 @@ export class Losses {
     return found
   }
 
-  /** What was never answered and can be run no more, with the sentence for each. */
+  /** What was never answered and can be run no more, with the sentence for each. What may have ended the subject comes first. */
   async left(
     queue: readonly WaitingDifference[],
     settings: TrialSettings,
     because: CutShort | undefined,
-  ): Promise<readonly (readonly [WaitingDifference, observed: string])[]> {
+  ) {
     const interrupted = this.investigated ? [this.investigated] : []
     this.investigated = undefined
     const lost = await this.beyond([], settings)
-    const all = [...interrupted, ...lost, ...queue]
-    // The first one names the finding, and one that the server has survived did not end it.
-    return all
+    return [...interrupted, ...lost, ...queue]
       .filter(({ difference }) => isSureAtOnce(difference.mismatch))
-      .sort(
-        (one, other) => Number(isSurvived(one.difference)) - Number(isSurvived(other.difference)),
-      )
-      .map((one) => [one, observedText(one.difference.mismatch, because)])
+      .map((waiting) => {
+        const isLast = interrupted.includes(waiting) || !this.isOutlived(waiting)
+        const observed = observedText(waiting.difference.mismatch, because, isLast)
+        return { waiting, observed, isFatal: isLast && because instanceof TargetLost }
+      })
+      .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
   }
 
   /** Whether the subject stays reachable when it loses a connection. */
@@ -139,12 +156,13 @@ export class Losses {
 export function observedText(
   { summary }: Pick<Mismatch, 'summary'>,
   because: CutShort | undefined,
+  isLast = true,
 ): string {
-  const since =
-    because instanceof TargetLost
-      ? `since then ${lowerFirst(because.reason)}`
-      : 'the time was over before it could be run again'
-  return `${summary}; ${since}`
+  if (!(because instanceof TargetLost))
+    return `${summary}; the time was over before it could be run again`
+  return isLast
+    ? `${summary}; since then ${lowerFirst(because.reason)}`
+    : `${summary}; the endpoint went on, and was lost before this could be run again`
 }
 
 /** Makes a reason such as `Nothing listens on ...` fit into a sentence. Names in capitals stay. */

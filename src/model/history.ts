@@ -74,3 +74,12 @@ export interface Concurrent {
   /** How many statements of the run are not in the serial plan, by reason. */
   readonly leftOut: readonly { readonly because: string; readonly count: number }[]
 }
+
+/** The transaction status of a step's session before that step. */
+export function statusBefore(
+  { records }: History,
+  stepIndex: number,
+): NonNullable<StepRecord['status']> {
+  const { session } = records[stepIndex] ?? {}
+  return records.slice(0, stepIndex).findLast((one) => one.session === session)?.status ?? 'I'
+}

@@ -120,7 +120,10 @@ const WORDS: Readonly<Record<string, Words>> = {
     const alike = shows.filter((one) =>
       isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`),
     )
-    const types = listed([...new Set([type, ...typesIn(alike)])], TYPES_LENGTH_MAX)
+    // A list that is compared as a whole has no inner type in `shows`.
+    const named = (one: string) =>
+      one === 'LIST' && one === type && sighting?.types.length === 1 ? sighting.types.join() : one
+    const types = listed([...new Set([type, ...typesIn(alike)])].map(named), TYPES_LENGTH_MAX)
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
@@ -203,6 +206,9 @@ const WORDS: Readonly<Record<string, Words>> = {
       return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
     if (summary.includes("type '2' has no place"))
       return 'after an error in a prepared statement, the endpoint goes on answering, and drivers lose track'
+    const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
+    if (summary.includes("type 'Z' has no place") && before?.delivery?.includes('fetch='))
+      return `a ReadyForQuery comes in place of the next answer${afterStep(before)}`
     const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
     return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
   },

@@ -32,7 +32,10 @@ export class AnswerTimes {
           (outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout',
         )
         if (isHung && !limits.signal?.aborted) this.silent.add(statement.sql)
-        if (!isHung) this.slowestMs = Math.max(this.slowestMs, this.nowMs() - startedMs)
+        // A message that breaks off is noticed only after a wait, which is no time of an answer.
+        const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
+        if (!isHung && !isBroken)
+          this.slowestMs = Math.max(this.slowestMs, this.nowMs() - startedMs)
         return reply
       },
     }

@@ -1,6 +1,7 @@
 import { isOfRows } from '../../model/gravity.js'
-import type { Evidence, History, StepRecord } from '../../model/history.js'
+import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import { type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
+import { statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -40,6 +41,7 @@ export async function diagnosisOf(
   for (const { diagnosis, plan, begin } of [
     ...ofConnection,
     ...withEmptyParameters(evidence.plan),
+    ...committingAtClose(evidence),
     ...withoutEffect(evidence, found.mismatch),
   ]) {
     if (begin !== undefined && !(await isIgnored(begin, subject, settings))) continue
@@ -51,6 +53,22 @@ export async function diagnosisOf(
       return diagnosis
   }
   return undefined
+}
+
+export const COMMITS_AT_END = 'a transaction that is open when its client disconnects is committed'
+
+function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
+  return plan.steps
+    .flatMap(({ kind, session }, at) => {
+      if (kind !== 'close' || statusBefore(subject, at) !== 'T') return []
+      const steps = plan.steps.with(at, {
+        kind: 'statement',
+        session,
+        statement: statement('COMMIT'),
+      })
+      return { diagnosis: COMMITS_AT_END, plan: { ...plan, steps } }
+    })
+    .slice(-TRIED_MAX)
 }
 
 /** On the wire, NULL and the empty text differ only in their length, -1 and 0. */
@@ -120,10 +138,8 @@ function withoutEffect(
 }
 
 /** Whether the subject reports an open transaction after this step and none before. Then the BEGIN has had an effect. */
-function opensTransaction({ records }: History, at: number): boolean {
-  const { session, status } = records[at] ?? {}
-  const before = records.slice(0, at).findLast((one) => one.session === session)
-  return status === 'T' && (before?.status ?? 'I') === 'I'
+function opensTransaction(subject: History, at: number): boolean {
+  return subject.records[at]?.status === 'T' && statusBefore(subject, at) === 'I'
 }
 
 /** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports. */

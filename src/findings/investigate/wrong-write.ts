@@ -7,6 +7,7 @@ import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import { COMMITS_AT_END } from '../attribution/diagnosis.js'
 import type { WriteKind } from '../identity/write-kind.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
@@ -55,8 +56,6 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   const { diagnosis = isAsCommitted ? COMMITS_AT_END : RIGHT_ROWS } = attribution
   return { ...finding, attribution: { ...attribution, diagnosis } }
 }
-
-const COMMITS_AT_END = 'a transaction that is open when its client disconnects is committed'
 
 /** The subject may compute that query wrongly, or store what no text shows, such as the member of a UNION. */
 const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their digest differs'

@@ -1,6 +1,6 @@
 import { typeName } from '../../judge/describe.js'
 import { isOfRows } from '../../model/gravity.js'
-import type { Evidence, History, StepRecord } from '../../model/history.js'
+import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
 import { type Column, isSuccess, type Outcome, type Rows } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
@@ -44,12 +44,10 @@ export function maskDifference(evidence: Evidence, mask: DifferenceMask): readon
  * transaction has not begun. Only the later steps show which, by the rows that a ROLLBACK keeps.
  */
 export function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evidence): boolean {
-  const { session, status } = evidence.subject.records[stepIndex] ?? {}
-  if (mismatch !== 'status' || status !== 'I') return false
-  const before = evidence.reference.records
-    .slice(0, stepIndex)
-    .findLast((one) => one.session === session)
-  return (before?.status ?? 'I') === 'I' && haveBothSucceeded(evidence, stepIndex)
+  if (mismatch !== 'status' || evidence.subject.records[stepIndex]?.status !== 'I') return false
+  return (
+    statusBefore(evidence.reference, stepIndex) === 'I' && haveBothSucceeded(evidence, stepIndex)
+  )
 }
 
 /** Whether the subject reports a transaction after any step. */

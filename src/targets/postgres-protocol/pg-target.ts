@@ -50,8 +50,6 @@ export interface PgTargetOptions {
   /** Where `${dir:x}` is; undefined where no place is known, and then nothing is attached from files. */
   readonly files: FilesDirectory | undefined
   readonly secrets?: SecretSource
-  /** Which schema names may be created and dropped; by default those that start with `goldeneye_`. */
-  readonly scopeGuard?: (schema: string) => boolean
   /** What plans may do outside their own schemas; by default what is right for a server that others use. */
   readonly containment?: ContainmentRules
   /** How long a cancelled statement may take to stop before the connection is cut; 2000 by default. */
@@ -391,8 +389,7 @@ export class PgTarget implements Target {
   }
 
   private guard({ schema }: Scope): void {
-    const isAllowed = this.options.scopeGuard ?? isOwnScope
-    assert(isAllowed(schema), `the schema ${schema} is not ours to create and drop`)
+    assert(isOwnScope(schema), `the schema ${schema} is not ours to create and drop`)
   }
 
   private scopeOf(place: Scope): OpenScope {

@@ -3,6 +3,7 @@ import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { printCase } from '../../../src/cases/case-file.js'
 import { connectionFaultOf } from '../../../src/findings/attribution/connection-faults.js'
+import { statement } from '../../../src/model/statement.js'
 import type { Session, Target } from '../../../src/model/target.js'
 import { questionPlans } from '../../../src/probe/questions.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
@@ -110,4 +111,20 @@ test('a shared connection is named where the server closes in place of the error
   const text = '-- @session a\nBEGIN;\n-- @session b\nBEGIN;'
   const { diagnoses } = await lookedInto(text, closes, withOneConnection(false))
   expect(diagnoses).toEqual(['all sessions share one connection'])
+})
+
+test('a query names the commit at the end of an earlier connection', async () => {
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    const close = async () => {
+      await session.send(statement('COMMIT'), two.settings)
+      await session.close()
+    }
+    return { send: (...sent) => session.send(...sent), cancel: () => session.cancel(), close }
+  }
+  const text =
+    'CREATE TABLE t (c INTEGER); BEGIN; INSERT INTO t VALUES (0);\n-- @close a\n-- @open a\nFROM t;'
+  const subject = { ...mistakenTarget(two.honest, (sql) => sql), open }
+  const { diagnoses } = await lookedInto(text, ANY_TAG, subject)
+  expect(diagnoses).toEqual(['a transaction that is open when its client disconnects is committed'])
 })

@@ -464,9 +464,20 @@ test('the search for a wrong write does not send again what was never answered',
 })
 
 test.each([
-  ['goes with the last finding that looked alike when the time is over', new Interrupted(), 1],
-  ['is a cause of its own when the endpoint is lost', new TargetLost('subject', 'it is gone'), 2],
-])('a statement that was never answered %s', async (_, because, count) => {
+  ['goes with the last finding that looked alike when the time is over', new Interrupted(), 1, []],
+  [
+    'is a cause of its own when the endpoint is lost',
+    new TargetLost('subject', 'it is gone'),
+    2,
+    [],
+  ],
+  [
+    'is not why the endpoint was lost after a later case',
+    new TargetLost('subject', 'it is gone'),
+    1,
+    ['SELECT 1;'],
+  ],
+])('a statement that was never answered %s', async (_, because, count, later) => {
   const hangs: Lie = (sql) =>
     /abs|sign/.test(sql) ? { kind: 'unknown', reason: 'timeout', detail: '' } : undefined
   const subject = lyingTarget(two.honest, hangs)
@@ -485,6 +496,7 @@ test.each([
   await meet('SELECT abs(1);')
   await findings.next()
   await meet('SELECT sign(1);')
+  for (const text of later) await meet(text)
   await findings.end(because)
   expect(record.findings).toHaveLength(2)
   expect(new Set(record.causes).size).toBe(count)
@@ -598,3 +610,16 @@ test.each([
     expect(causes).toBe(count)
   },
 )
+
+test('a refused snapshot is no second commit where the transaction is reported as open', async () => {
+  const insert = 'INSERT INTO "${schema:lake}".ducklake_snapshot VALUES (0);'
+  const text = `CREATE SCHEMA "\${schema:lake}"; CREATE TABLE "\${schema:lake}".ducklake_snapshot (c INTEGER PRIMARY KEY);
+BEGIN; ${insert} ${insert} COMMIT;`
+  const sides = { reference: two.reference, subject: two.honest, profile: duckdb }
+  const { evidence } = await tryPlan(parseCase(text, 'a.sql').plan, sides, [], two.settings)
+  const records = evidence.subject.records.map(
+    (one): StepRecord => (one.status === 'E' ? { ...one, status: 'T' } : one),
+  )
+  const subject = { ...evidence.subject, records }
+  expect(commitProtocol.judge({ ...evidence, subject }, duckdb).kind).toBe('agree')
+})

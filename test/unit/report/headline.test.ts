@@ -227,3 +227,29 @@ test('long names of a column are shown where they differ', () => {
     'a column has the wrong name at SELECT 0: …aaaaaaaaaaaaaaaaaz became …aaaaaaaaaaz',
   )
 })
+
+test('many long types leave room for the wrong value', () => {
+  const how = 'a value became no value'
+  const summary = '({"a" => 1}) became (not MAP(VARCHAR, INTEGER): OrderedMap{a: 1})'
+  const sighting = {
+    skeleton: 'SELECT VARCHAR::MAP',
+    types: ['MAP(VARCHAR, INTEGER)'],
+    shows: `INTEGER in MAP: ${how}`,
+  }
+  const shows = ['VARCHAR', 'STRUCT', 'DATE'].map(
+    (type) => `${type} in LIST in MAP in LIST: ${how}`,
+  )
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
+    / is sent as OrderedMap\{a: 1\}$/,
+  )
+})
+
+test('a ReadyForQuery too many is named by the paged query before it', () => {
+  const summary = "a message of type 'Z' has no place here"
+  const steps = [{ text: 'FROM t', delivery: 'extended fetch=2' }, { text: 'SELECT 1' }]
+  expect(
+    headline({ mismatch: 'protocol', summary, subject: 'bytes 5a', stepIndex: 1 }, {}, { steps }),
+  ).toBe(
+    'a ReadyForQuery comes in place of the next answer after FROM t with the delivery extended fetch=2',
+  )
+})
