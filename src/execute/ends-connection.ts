@@ -36,7 +36,8 @@ export function isLostRead(step: Step, reply: Reply): boolean {
   const isLost = lost
     ? lost.reason === 'connection-lost' && lost.isSent !== false
     : reply.outcomes.at(-1)?.kind === 'violation'
-  return isLost && step.kind === 'statement' && isRead(step.statement.sql)
+  if (!isLost || step.kind !== 'statement') return false
+  return isRead(step.statement.sql) && !/nextval/i.test(step.statement.sql)
 }
 
 /** Whether the connection was lost before a COMMIT was answered, so that nobody knows whether it was applied. */

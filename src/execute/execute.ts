@@ -265,7 +265,7 @@ class ClientGroups {
         losses.look({ plan: aloneIn(this.plan, name, statement), records: [record] })
         return reply
       },
-      reopen: (name) => sessions.reopen(name, limits),
+      reopen: async (name) => void (await sessions.reopen(name, limits)),
       open: (name, onConnected) => sessions.attempt(name, onConnected),
       close: (name) => sessions.close(name),
       nodeOf: (name) => sessions.nodeOf(name),

@@ -78,12 +78,16 @@ export class OpenSessions {
     state.answered(statement, reply)
   }
 
-  async reopen(name: string, limits: Limits): Promise<void> {
+  /** Whether the new connection has taken the settings of the old one, which the other side still has. */
+  async reopen(name: string, limits: Limits): Promise<boolean> {
     const state = this.states.get(name)
     await this.close(name)
     await this.open(name)
     if (state) this.states.set(name, state)
-    await this.restoreSettings(name, limits)
+    let isRestored = true
+    for (const setting of state?.settings ?? [])
+      if (!(await this.executes(name, setting, limits))) isRestored = false
+    return isRestored
   }
 
   async reopenAll(limits: Limits): Promise<void> {
@@ -93,11 +97,15 @@ export class OpenSessions {
   /** Whether the session goes on as before with a new connection. It does not where it had more than settings, or the server is gone. */
   async replace(name: string, limits: Limits): Promise<boolean> {
     if (this.states.get(name)?.isReplaceable === false) return false
-    await this.reopen(name, limits).catch((error) => {
-      if (!(error instanceof TargetLost)) throw error
-    })
-    const reply = await this.get(name)?.session.send(statement('SELECT 1'), limits)
-    return reply?.outcomes.every(isSuccess) === true
+    try {
+      return (
+        (await this.reopen(name, limits)) &&
+        (await this.executes(name, statement('SELECT 1'), limits))
+      )
+    } catch (error) {
+      if (error instanceof TargetLost) return false
+      throw error
+    }
   }
 
   async closeAll(): Promise<void> {
@@ -110,10 +118,9 @@ export class OpenSessions {
     return spec
   }
 
-  /** The other side still has these settings. */
-  private async restoreSettings(name: string, limits: Limits): Promise<void> {
-    for (const setting of this.states.get(name)?.settings ?? [])
-      await this.open_.get(name)?.session.send(setting, limits)
+  private async executes(name: string, sent: Statement, limits: Limits): Promise<boolean> {
+    const reply = await this.get(name)?.session.send(sent, limits)
+    return reply?.outcomes.every(isSuccess) === true
   }
 }
 
@@ -153,6 +160,8 @@ export class SessionState {
     if (LOCAL.test(text) || !outcomes.every(isSuccess)) return
     // A rollback may take the setting back.
     if (this.isOpen || this.done.size >= SETTINGS_MAX) this.hasMore = true
+    // A function or subquery may give another value the second time.
+    if (text.includes('(')) this.hasMore = true
     this.done.delete(text)
     this.done.set(text, { ...statement, sql: text })
   }

@@ -29,8 +29,8 @@ export class WindowExecution {
   }
 
   /** Replaces the connection of a session, which ends its transaction. */
-  reopen(session: string, limits: Limits): Promise<void> {
-    return this.sessions.reopen(session, limits)
+  async reopen(session: string, limits: Limits): Promise<void> {
+    await this.sessions.reopen(session, limits)
   }
 
   state() {

@@ -75,6 +75,8 @@ test.each([
   ['connection', `BEGIN; ${LOST}`],
   ['connection', `CREATE TEMP TABLE t (i INTEGER); ${LOST}`],
   ['connection', 'SELECT 0; CREATE TABLE t (b BIT);'],
+  ['connection', `SET VARIABLE v = (SELECT 1); ${LOST}`],
+  ['connection', "CREATE SEQUENCE s; SELECT nextval('s')::BIT;"],
   ['process', `SELECT 0; ${LOST}`],
 ] as const)('nothing is judged after the end of the %s in %s', async (what, text) => {
   const { kinds, blockedAt } = await tried(`${text} FROM t; SELECT 2;`, endingAtBit(what))
