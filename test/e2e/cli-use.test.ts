@@ -15,6 +15,8 @@ const WAYS: readonly (readonly [sql: string, place: string])[] = [
   ["SET search_path = 'memory.main'", 'home'],
   ['USE main', 'crm'],
   ['CREATE SCHEMA inside; USE inside; USE memory', 'home'],
+  ['CREATE TABLE inside.t (inside INTEGER); USE memory; USE crm.inside', 'inside'],
+  ["SET search_path = 'inside,main'", 'inside'],
 ]
 
 test('a script comes back from an attached database, whatever the server calls its own', async () => {
@@ -34,9 +36,9 @@ test('a script comes back from an attached database, whatever the server calls i
   const script = `CREATE TABLE t (home INTEGER); CREATE SCHEMA sales; CREATE TABLE sales.t (sales INTEGER);
 ATTACH ':memory:' AS crm; CREATE TABLE crm.t (crm INTEGER);
 ${WAYS.map(([sql, column]) => `USE crm; ${sql}; SELECT ${column} FROM t;`).join('\n')}
-DETACH crm;`
+USE memory; DETACH crm;`
   writeFileSync(join(place.folder, 'use.sql'), script)
   const url = `postgres://u@127.0.0.1:${server.port}/db`
   const { stdout } = await goldeneye(place, ['replay', 'use.sql', '--subject', url])
-  expect(stdout).toContain('0 findings after 1 case, 32 statements (100 % executed on both)')
+  expect(stdout).toContain('0 findings after 1 case, 41 statements (100 % executed on both)')
 })

@@ -48,6 +48,11 @@ export function partOf({ text }: Pick<Token, 'text'>): NamePart {
   }
 }
 
+/** Whether a name without a database means a schema of the attached database that a session uses. It keeps its name there. */
+export function isInAttached({ isHome, name }: NamePart): boolean {
+  return !isHome || name === 'main'
+}
+
 export function ownSchema(name: string): string {
   return `\${schema:${plain(name)}}`
 }

@@ -1,7 +1,7 @@
-import { identifierName, quoteString } from '../../sql/identifiers.js'
+import { identifierName, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
 import type { StatementNode } from '../../sql/names/statement-facts.js'
-import { HOME, ownDatabase, ownSchema, partOf } from './case-names.js'
+import { HOME, isInAttached, type NamePart, ownDatabase, ownSchema, partOf } from './case-names.js'
 import { type DefaultPlace, HOME_PLACE } from './session-place.js'
 
 /** Replacement texts for tokens, by the index of the token; an empty text removes the token. */
@@ -103,17 +103,19 @@ function named(
   names: PlaceNames,
 ): { readonly text: string; readonly to?: DefaultPlace } {
   if (text === '') return { text }
-  const parts = text.split('.').map((part) => tokenOf(part))
-  return placeNamed(parts, names)
+  return placeNamed(
+    text.split('.').map((part) => ({ text: part })),
+    names,
+  )
 }
 
-function tokenOf(text: string): Pick<Token, 'kind' | 'text'> {
-  if (text.startsWith('${')) return { kind: 'placeholder', text }
-  return { kind: text.startsWith('"') ? 'quoted-identifier' : 'word', text }
+/** A part of a search path may be any text, and is written before the names of later statements. */
+function asName({ text, isOwn }: NamePart): string {
+  return isOwn || /^(?:\w+|"(?:[^"]|"")+")$/.test(text) ? text : quoteIdentifier(text)
 }
 
 function placeNamed(
-  tokens: readonly Pick<Token, 'kind' | 'text'>[],
+  tokens: readonly Pick<Token, 'text'>[],
   names: PlaceNames,
 ): { readonly text: string; readonly to: DefaultPlace } {
   const [first, second] = tokens.map(partOf)
@@ -122,7 +124,7 @@ function placeNamed(
   const isDatabase = first.isOwn ? /^"?\$\{db:/.test(first.text) : names.databases.has(first.name)
   if (isDatabase) {
     const database = first.isOwn ? first.text : ownDatabase(first.name)
-    const schema = second?.text ?? 'main'
+    const schema = second ? asName(second) : 'main'
     return {
       text: second ? `${database}.${schema}` : database,
       to: { qualifier: `${database}.${schema}`, database },
@@ -134,10 +136,8 @@ function placeNamed(
     return { text: text === to.qualifier && !to.database ? atHome(text, names) : text, to }
   }
   const { current: database } = names
+  if (database !== undefined && isInAttached(first))
+    return { text: asName(first), to: { qualifier: `${database}.${asName(first)}`, database } }
   const own = first.isOwn ? first.text : first.isHome ? HOME : ownSchema(first.name)
-  const isMain = first.name === 'main'
-  if (database === undefined || (first.isHome && !isMain))
-    return { text: atHome(own, names), to: { qualifier: own } }
-  const qualifier = `${database}.${isMain ? 'main' : own}`
-  return { text: isMain ? 'main' : own, to: { qualifier, database } }
+  return { text: atHome(own, names), to: { qualifier: own } }
 }

@@ -5,6 +5,7 @@ import { stringValue } from '../../sql/string-value.js'
 import {
   type CaseNames,
   HOME,
+  isInAttached,
   type NamePart,
   ownDatabase,
   ownSchema,
@@ -110,9 +111,9 @@ function qualifier(parts: readonly NamePart[], place: NameMappingContext): reado
     return [ownDatabase(first.name), ...parts.slice(1).map(({ text }) => text)]
   // Of `crm.sales.t` the database is left out: the input came from there, and the case has one place for all of them.
   if (second) return qualifier(parts.slice(1), place)
-  if (!first.isHome) return [ownSchema(first.name)]
   const { database } = place.session.at
-  return database !== undefined && first.name === 'main' ? [database, 'main'] : [HOME]
+  if (database !== undefined && isInAttached(first)) return [database, first.text]
+  return [first.isHome ? HOME : ownSchema(first.name)]
 }
 
 function unqualified(name: Naming, token: Token, place: NameMappingContext): string {

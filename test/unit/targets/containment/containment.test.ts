@@ -445,3 +445,11 @@ test('of a statement that was read only its kind and its names are kept, not its
   const kept = new Set(facts?.statements.flatMap((statement) => Object.keys(statement)))
   expect([...kept]).toEqual(['rule', 'start', 'end'])
 })
+
+test('the text of a search path stays a name in later statements', () => {
+  const [, text] = sent([
+    "ATTACH ':memory:' AS crm",
+    "SET search_path = 'crm.a; DROP TABLE u; --'; FROM t",
+  ])
+  expect(text).toContain('FROM ${db:crm}."a; DROP TABLE u; --".t')
+})
