@@ -2,7 +2,7 @@ import type { Cell, DeclaredType, Rows } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { cellDecoder } from '../../values/postgres/column-reader.js'
 
-/** Gives a column the other format, text or binary, if only in that one all of its cells are readable, or all are right. */
+/** Gives a column the other format, text or binary, if more of its cells are right in that one, or only there all are readable. */
 export function inSentFormats(subject: Rows, reference: Rows): Rows {
   const columns = subject.columns.map((column, at) => {
     const type = reference.columns[at]?.type
@@ -37,10 +37,10 @@ function sentType(
   const fitOf = (from: typeof told) => {
     const read = cellDecoder(type, from)
     const values = cells.map((cell) => read(from === told ? cell : recoded(cell, from)))
-    if (values.every((value) => value !== undefined && right.has(value))) return 2
+    const count = values.filter((value) => value !== undefined && right.has(value)).length
+    if (count > 0) return 1 + count / values.length
     if (isText && from.format === 'binary') return -1
     return values.includes(undefined) ? 0 : 1
   }
-  const fit = fitOf(told)
-  return fit < 2 && fitOf(other) > fit ? other : told
+  return cells.length > 0 && fitOf(other) > fitOf(told) ? other : told
 }

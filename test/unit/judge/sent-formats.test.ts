@@ -54,3 +54,9 @@ test.each([
   const { difference } = compareRows(right([type], [value]), subject, RULES)
   expect(difference?.summary).toBe('results are described as text and come as binary')
 })
+
+test('a garbled cell does not make the right ones of its column wrong', () => {
+  const reference = { ...right(['INTEGER[]'], []), rows: [['[]'], ['[1]']] }
+  const subject = { ...sent([1007], [], 'binary'), rows: [['{}'], ['{\u0001}']] }
+  expect(compareRows(reference, subject, RULES).difference?.summary).toMatch(/^\(\[1\]\) became/)
+})
