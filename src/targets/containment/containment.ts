@@ -106,10 +106,7 @@ export class Containment {
       if (because !== undefined) return refuse(because)
       const files = withOwnFiles(statement, tokens, { ...this.rules, names: this.names })
       if ('refused' in files) return refuse(files.refused)
-      const {
-        homeDatabase = '',
-        names: { databases },
-      } = this
+      const [homeDatabase, { databases }] = [this.homeDatabase ?? '', this.names]
       const move = moveOf(statement, tokens, { databases, homeDatabase, current: to.database })
       if (!homeDatabase && to.database && move?.edits.size && !move.to.database)
         return refuse("it goes back to the server's own database, whose name is not known")

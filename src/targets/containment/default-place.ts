@@ -136,8 +136,11 @@ function placeNamed(
     return { text: text === to.qualifier && !to.database ? atHome(text, names) : text, to }
   }
   const { current: database } = names
-  if (database !== undefined && isInAttached(first))
-    return { text: asName(first), to: { qualifier: `${database}.${asName(first)}`, database } }
+  if (database !== undefined && isInAttached(first)) {
+    // By itself, the name could be that of a database of the server.
+    const qualifier = `${database}.${asName(first)}`
+    return { text: first.isOwn ? first.text : qualifier, to: { qualifier, database } }
+  }
   const own = first.isOwn ? first.text : first.isHome ? HOME : ownSchema(first.name)
   return { text: atHome(own, names), to: { qualifier: own } }
 }

@@ -453,3 +453,14 @@ test('the text of a search path stays a name in later statements', () => {
   ])
   expect(text).toContain('FROM ${db:crm}."a; DROP TABLE u; --".t')
 })
+
+test.each([
+  ['USE shop', 'USE ${db:crm}.shop'],
+  ['SET schema = shop', "SET schema = '${db:crm}.shop'"],
+  ["SET search_path = 'shop,main'", "SET search_path = '${db:crm}.shop,${db:crm}.main'"],
+  ['USE shop.main', 'USE "memory".${schema}'],
+  ['DROP TABLE shop.t', 'DROP TABLE ${db:crm}.shop.t'],
+  ['DROP SCHEMA shop', 'DROP SCHEMA ${db:crm}.shop'],
+])('from an attached database, %s reaches no database of the server', (sql, text) => {
+  expect(sent(["ATTACH ':memory:' AS crm", 'USE crm', sql]).at(-1)).toBe(text)
+})
