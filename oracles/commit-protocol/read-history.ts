@@ -181,7 +181,7 @@ class Reader {
     const isOpen = this.open.has(session)
     if (claim && !isOpen) this.begin(session, stepIndex, true)
     if (outcome.kind === 'error') this.failed(said, outcome)
-    // A refused INSERT whose transaction goes on is no part of what that commits.
+    // If the transaction survives a failed INSERT, its COMMIT does not commit that snapshot.
     if (outcome.kind !== 'error' || this.open.get(session)?.failed) this.remember(session, claim)
     if (claim && !isOpen) this.end(session, this.endOf(session, stepIndex))
     const catalog = latestAskedOf(sql)

@@ -37,7 +37,7 @@ export class Losses {
   private readonly written = new Set<string>()
   /** The unanswered statement that is run again just now, so that it is lost again. */
   private investigated: WaitingDifference | undefined
-  /** When the last case began whose first statement the subject has executed. */
+  /** The start of the latest case whose first statement succeeded. The subject was alive then. */
   private reachedNs = 0n
 
   constructor(
@@ -60,7 +60,7 @@ export class Losses {
       this.reachedNs = first.invokedNs
   }
 
-  /** Whether the subject has answered since this difference, which has therefore not ended it for good. */
+  /** Whether the subject has answered since this statement. Then the statement is not why it is lost. */
   private isOutlived({ difference }: WaitingDifference): boolean {
     const { evidence, mismatch } = difference
     // Statements of goldeneye's own have no time.

@@ -71,7 +71,7 @@ export class Queue {
 
   private turnOf(one: WaitingDifference): number {
     const times = this.taken.get(symptomOf(one.difference.key)) ?? 0
-    // Of those that may wait, the small questions come first, in their order: each takes a second, and explains larger cases.
+    // Lesser differences of small questions rank just before all other lesser ones: they reduce quickly, and explain larger cases.
     const isEarly = gravity(one) >= MAY_WAIT && one.from.workload === QUESTIONS
     // Of one symptom that fills the queue, others of the next classes come in between.
     return (isEarly ? MAY_WAIT - 1 / gravity(one) : gravity(one)) + times / 2

@@ -23,13 +23,13 @@ export class ScopeSchemas {
     return outcome
   }
 
-  /** The database in which a node creates schemas, as DuckDB calls it: a server may give `current_database()` the name of the login's. */
+  /** DuckDB's name for the database that has this schema. A server may rewrite `current_database()`, so the catalog is asked. */
   async databaseOf(schema: string, node: string, send: (sql: string) => Promise<Outcome>) {
     if (this.databases.has(node)) return this.databases.get(node)
     const found = await send(
       `SELECT database_name FROM duckdb_schemas() WHERE schema_name = ${quoteString(schema)}`,
     )
-    // It is written into strings and lists of names, and must be no placeholder.
+    // The name goes into search paths unescaped, so one with a quote, backslash, comma or dollar sign counts as unknown.
     const name = firstCell(found)?.match(/^[^'"\\,$]+$/)?.[0]
     if (name !== undefined) this.databases.set(node, name)
     return name

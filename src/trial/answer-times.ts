@@ -32,7 +32,7 @@ export class AnswerTimes {
           (outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout',
         )
         if (isHung && !limits.signal?.aborted) this.silent.add(statement.sql)
-        // A message that breaks off is noticed only after a wait, which is no time of an answer.
+        // The wait for the rest of a truncated message must not raise later time limits.
         const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
         if (!isHung && !isBroken)
           this.slowestMs = Math.max(this.slowestMs, this.nowMs() - startedMs)

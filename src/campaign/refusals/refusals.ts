@@ -112,7 +112,7 @@ export class Refusals {
       isLearned = this.add(needs[stepIndex], why) || isLearned
       if (hasFollowers(evidence, stepIndex)) break
     }
-    // A trial that is run again is not judged, so what it has lost must be sent in the same way once more.
+    // Only the last trial of a case is reported. Giving up a delivery before it would hide the lost connection.
     if (!isLearned) this.countLosses(evidence)
     return isLearned
   }

@@ -32,7 +32,7 @@ function sentType(
   { cells, right }: { readonly cells: readonly string[]; readonly right: ReadonlySet<Cell> },
 ): DeclaredType {
   const other = { ...told, format: told.format === 'binary' ? undefined : ('binary' as const) }
-  // Any four characters are a number in binary, too, so being readable is not enough: `+Inf` is a wrong text, and no 7e-13.
+  // Any four characters are a number in binary, too, so being readable is not enough: the text `+Inf` would be read as 7e-13.
   const isText = cells.every((cell) => /^[ -~]+$/.test(cell))
   const fitOf = (from: typeof told) => {
     const read = cellDecoder(type, from)
