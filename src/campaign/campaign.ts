@@ -10,6 +10,7 @@ import { stepText } from '../findings/steps-shown.js'
 import { unanswered } from '../findings/unanswered.js'
 import { planOf } from '../generate/sample.js'
 import { caseSeed } from '../generate/seed.js'
+import { OUTAGE_ORACLE, outageIn } from '../judge/outage.js'
 import type { ClientGroup } from '../model/client.js'
 import { TargetLost } from '../model/errors.js'
 import type { CaseId, Plan } from '../model/plan.js'
@@ -167,7 +168,13 @@ class Campaign {
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
     this.findings = new Findings(sides, found, log)
     const waits = new WaitRecorder(emit, sides.subject.facts.name)
-    const onClients = (group: ClientGroup) => waits.record(this.current, group)
+    const onClients = (group: ClientGroup) => {
+      waits.record(this.current, group)
+      // The case of a frozen server may not end before the run does.
+      const oracle = oracles.find(({ name }) => name === OUTAGE_ORACLE)
+      const mismatch = outageIn(group.events, sides.subject.facts.nodes.length)
+      if (oracle && mismatch) log.seen({ oracle, mismatch }, '', this.current)
+    }
     const trialsWithin = (timeoutMs: number) =>
       new SupportedTrials({
         ...{ sides, oracles, refusals, grammar },

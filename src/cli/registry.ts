@@ -9,6 +9,7 @@ import { failover as failoverOracle } from '../../oracles/failover/failover.js'
 import { internalErrors } from '../../oracles/internal-errors/internal-errors.js'
 import { isolation } from '../../oracles/isolation/isolation.js'
 import { leaks } from '../../oracles/leaks/leaks.js'
+import { noOutage } from '../../oracles/no-outage/no-outage.js'
 import { noStall } from '../../oracles/no-stall/no-stall.js'
 import { partitioning } from '../../oracles/partitioning/partitioning.js'
 import { serverLog } from '../../oracles/server-log/server-log.js'
@@ -62,6 +63,7 @@ export const WORKLOADS: readonly Workload[] = [
 /** A finding is named after the first oracle that sees it, so the most specific one comes first. */
 export const ORACLES: readonly Oracle[] = [
   serverLog,
+  noOutage,
   commitOrder,
   commitProtocol,
   acknowledgedWrites,

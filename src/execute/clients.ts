@@ -7,6 +7,7 @@ import type { Statement } from '../model/statement.js'
 import type { ProcessUsage } from '../model/target.js'
 import { isUntoldAfter } from '../sql/untold-transaction.js'
 import type { NodeFaults } from './node-faults.js'
+import type { Silence } from './silence.js'
 import { WriteProgress } from './write-progress.js'
 
 export type ClientPrograms = ReadonlyMap<string, Program>
@@ -23,6 +24,7 @@ export interface ClientEnvironment {
   readonly cut: (session: string) => void
   readonly nodeOf?: (session: string) => string | undefined
   readonly faults: NodeFaults
+  readonly silence?: Silence
   readonly usage?: () => ProcessUsage | undefined
   readonly nowNs: () => bigint
   /** When this signal is aborted, every client stops at its next request, and Interrupted is thrown. */
@@ -80,7 +82,7 @@ class Running {
     try {
       for (let next = client.next(NOTHING_SAID); !next.done; ) {
         if (place.signal?.aborted) throw new Interrupted()
-        if (failed.signal.aborted) return
+        if (failed.signal.aborted || place.silence?.isTooLong) return
         next = client.next(await this.obey(next.value))
       }
     } catch (error) {
@@ -170,6 +172,7 @@ class Running {
     progress.sends(session, statement)
     const reply = await place.send(session, statement)
     progress.answered(session, statement, reply)
+    this.heard(reply.outcomes.at(-1))
     const completedNs = place.nowNs()
     const times = { invokedNs, completedNs }
     events.push({ kind: 'statement', session, node, statement, ...times, ...reply })
@@ -185,9 +188,16 @@ class Running {
     const outcome = await place.open(session, () => {
       connectedNs = place.nowNs()
     })
+    this.heard(outcome, true)
     const completedNs = connectedNs ?? place.nowNs()
     events.push({ kind: 'connection', session, invokedNs, completedNs, outcome })
     return { outcomes: [outcome], status: outcome.kind === 'done' ? 'I' : undefined }
+  }
+
+  /** After a fault of a node, the schedule of the faults decides how long to wait. */
+  private heard(outcome: Outcome | undefined, isLogin = false): void {
+    const { silence, faults } = this.around.place
+    silence?.see(faults.hasAnyOfNode ? undefined : outcome, isLogin)
   }
 
   private async wait(ms: number): Promise<void> {

@@ -15,6 +15,7 @@ import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
 import { NodeFaults } from './node-faults.js'
 import { OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
+import { Silence } from './silence.js'
 import { turnOf } from './turn.js'
 
 export interface Execution extends PostgresEmulation {
@@ -235,13 +236,16 @@ function connectingIn({ clients = [] }: Plan, programs?: ClientPrograms): Readon
 class ClientGroups {
   readonly events: (readonly ClientEvent[])[] = []
   readonly loads: OwnLoad[] = []
+  private readonly silence: Silence
   private readonly shared = new Map<() => unknown, unknown>()
 
   constructor(
     private readonly plan: Plan,
     private readonly around: { readonly sessions: OpenSessions; readonly losses: Losses },
     private readonly execution: Execution,
-  ) {}
+  ) {
+    this.silence = new Silence(execution.nowNs)
+  }
 
   async run(at: number): Promise<void> {
     const specs = this.plan.clients?.filter((client) => client.at === at) ?? []
@@ -274,6 +278,7 @@ class ClientGroups {
         sessions.get(name)?.session.cut?.()
       },
       faults,
+      silence: this.silence,
       usage: () => sessions.target.usage?.(),
     }
     const meter = new OwnLoadMeter(nowNs)

@@ -1,3 +1,4 @@
+import { OUTAGE_ORACLE } from '../judge/outage.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
@@ -147,7 +148,8 @@ export class Causes {
     this.explain(id, [
       finding.id,
       formOf(key),
-      (isOfAnyStatement(key) || key.kind === 'invariant') && symptomOf(key),
+      (isOfAnyStatement(key) || key.kind === 'invariant' || key.oracle === OUTAGE_ORACLE) &&
+        symptomOf(key),
       !key.uses?.length && alwaysOf(key),
     ])
     // A later finding of a cause may show a second fault as well.

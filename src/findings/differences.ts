@@ -1,4 +1,6 @@
 import { ANY_STATEMENT } from '../cases/known-match-line.js'
+import { isOutage } from '../judge/outage.js'
+import { gravityOf } from '../model/gravity.js'
 import type { Evidence } from '../model/history.js'
 import type { KnownMatch } from '../model/known.js'
 import type { Profile } from '../model/profile.js'
@@ -53,22 +55,27 @@ export function differencesIn(
   known = new KnownDifferences([]),
 ): CaseDifferences {
   const all: CaseDifference[] = []
-  const isOfStep = ({ verdict }: Trial['verdicts'][number]) =>
-    verdict.kind === 'mismatch' && verdict.stepIndex !== undefined
-  const [ofSteps, others] = [
-    trial.verdicts.filter(isOfStep),
-    trial.verdicts.filter((one) => !isOfStep(one)),
-  ]
-  for (const { oracle, verdict } of [...ofSteps, ...others]) {
-    const search = new Search(oracle, { profile, known, all, asRun: trial.evidence })
-    const blockedAt = search.from(verdict)
-    if (blockedAt !== undefined) return { all, blockedAt }
-  }
-  return { all, blockedAt: undefined }
+  let blockedAt: number | undefined
+  const verdicts = trial.verdicts.toSorted((one, other) => turnOf(one) - turnOf(other))
+  for (const { oracle, verdict } of verdicts)
+    blockedAt ??= new Search(oracle, { profile, known, all, asRun: trial.evidence }).from(verdict)
+  if (!all.some(({ mismatch }) => isOutage(mismatch))) return { all, blockedAt }
+  // After an outage no statement is answered and every client stalls. The server's own report says most about it.
+  const cause = all.find(({ key }) => key.kind === 'server-report') ?? all[0]
+  const isOwn = (one: CaseDifference) => gravityOf(one.key.kind) !== gravityOf('crash')
+  return { all: all.filter((one) => one === cause || isOwn(one)), blockedAt: undefined }
+}
+
+/** An outage comes first, because no other difference may hide it. */
+function turnOf({ verdict }: Trial['verdicts'][number]): number {
+  if (verdict.kind !== 'mismatch' || isOutage(verdict)) return 0
+  return verdict.stepIndex === undefined ? 2 : 1
 }
 
 function leavesState(one: CaseDifference): boolean {
-  return one.known !== undefined || isOfReporting(one.key) || isSurvived(one)
+  return (
+    one.known !== undefined || isOfReporting(one.key) || isSurvived(one) || isOutage(one.mismatch)
+  )
 }
 
 /** Whether it is a query that lost only its connection: the session went on with a new one. */

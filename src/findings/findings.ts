@@ -20,6 +20,7 @@ import {
   symptomOf,
 } from './identity/difference-key.js'
 import { culprit } from './identity/signature.js'
+import { storyOf } from './investigate/concurrent-excerpt.js'
 import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
@@ -242,6 +243,10 @@ export class Findings {
       const found = this.explaining(difference)
       for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
       for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
+    } catch (error) {
+      // Otherwise a run that ends during its only investigation would be green.
+      if (!this.losses.isInvestigated) this.queue.add(waiting)
+      throw error
     } finally {
       this.spentMs += this.options.nowMs() - startedMs
     }
@@ -284,12 +289,12 @@ export class Findings {
   private asSeen(waiting: WaitingDifference, observed: string, like?: string): void {
     const { trial, from, difference } = waiting
     const { oracle, mismatch } = difference
-    const found = upToMismatch({ trial, oracle, mismatch }, this.sides)
-    const finding = findingOf(found, {
-      from: this.originOf(from),
-      sides: this.sides,
-      observed,
-    })
+    const { sides } = this
+    const { concurrent } = trial.evidence
+    const whole = { trial, oracle, mismatch }
+    const found = concurrent ? storyOf(whole, concurrent) : upToMismatch(whole, sides)
+    const plan = concurrent?.plan
+    const finding = findingOf(found, { from: this.originOf(from), sides, plan, observed })
     const cause = like ?? finding.id
     this.ids.add(cause)
     this.causes.addSeen(cause, difference.key)

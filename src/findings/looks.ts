@@ -1,3 +1,4 @@
+import { CLOSES_ALL, OUTAGE_ORACLE } from '../judge/outage.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
@@ -55,12 +56,13 @@ export function alwaysOf(key: DifferenceKey): Look {
   return constantFault(key)?.replace(/ n$/, '')
 }
 
-export function silenceOf({ kind }: DifferenceKey): Look {
-  return isUnanswered({ mismatch: kind }) && `no answer: ${kind}`
+export function silenceOf({ kind, oracle }: DifferenceKey): Look {
+  return isUnanswered({ mismatch: kind }) && oracle !== OUTAGE_ORACLE && `no answer: ${kind}`
 }
 
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in what OF_ROWS names. */
-export function familyOf({ kind, shows }: DifferenceKey): Look {
+export function familyOf({ kind, shows, oracle }: DifferenceKey): Look {
+  if (oracle === OUTAGE_ORACLE) return shows
   const isOfContents = isOfRows(kind) || OF_ROWS.test(shows)
   return isOfContents ? OF_CONTENTS : `family: ${kind}`
 }
@@ -132,8 +134,12 @@ const NOT_BEGUN = 'T (open) became I (idle)'
  * ends no server, breaks no message, and loses no commit at a kill.
  */
 export function behindClientsOf({ clients }: Plan, key: DifferenceKey): readonly Look[] {
-  const isOwn = key.kind === 'crash' || isOfAnyStatement(key) || AFTER_FAULT.test(key.shows)
-  if (!clients || isOwn) return []
+  const isOwn =
+    key.kind === 'crash' ||
+    key.oracle === OUTAGE_ORACLE ||
+    isOfAnyStatement(key) ||
+    AFTER_FAULT.test(key.shows)
+  if (!clients || (isOwn && key.shows !== CLOSES_ALL)) return []
   const ofContents = familyOf(key) === OF_CONTENTS && BETWEEN_SESSIONS
   return [ofContents, ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis)]
 }

@@ -1,4 +1,5 @@
 import type { LostConnection } from '../execute/execute.js'
+import { isOutage } from '../judge/outage.js'
 import { TargetLost } from '../model/errors.js'
 import type { History } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'
@@ -110,6 +111,7 @@ export class Losses {
   ): Promise<readonly WaitingDifference[]> {
     const texts = new Set(seen.map(({ mismatch, evidence }) => culprit(mismatch, evidence.plan)))
     const open = this.waiting.splice(0).filter(({ lost }) => !texts.has(lostStatement(lost)))
+    if (seen.some(({ mismatch }) => isOutage(mismatch))) return []
     const found: WaitingDifference[] = []
     for (const { lost, from } of open) found.push(...(await this.found(lost, from, settings)))
     return found

@@ -1,3 +1,4 @@
+import { isOutage } from '../judge/outage.js'
 import { aroundChange, clip } from '../model/clip.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { pgTypeOf } from '../types/sql-types.js'
@@ -35,7 +36,8 @@ export interface Headlined {
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
 export function headlineOf(finding: Headlined): string {
   const { mismatch, oracle = '' } = finding
-  const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
+  const ofKind =
+    HAVE_OWN_WORDS.includes(oracle) || isOutage(mismatch) ? undefined : WORDS[mismatch.mismatch]
   const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
@@ -79,7 +81,9 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
   const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
   const isNodes = mismatch.mismatch === 'nodes'
   const how =
-    ours === theirs ? 'other values' : shortened(ours, theirs).join(isNodes ? ' and ' : ' became ')
+    ours === theirs
+      ? 'other values'
+      : shortened(ours || 'present', theirs || 'present').join(isNodes ? ' and ' : ' became ')
   return isNodes
     ? `${left} and ${right} differ in ${what}${after}: ${how}`
     : `the subject ends with a difference in ${what}${after}: ${how}`

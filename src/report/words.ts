@@ -1,4 +1,5 @@
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
+import { isOutage } from '../judge/outage.js'
 import { clip } from '../model/clip.js'
 import { gravityOf } from '../model/gravity.js'
 import { shellWord } from '../model/shell-word.js'
@@ -109,6 +110,7 @@ export function placeOf(
 
 /** Example: `step 4 of 4, session a`, as far as that is known. */
 export function stepText({ mismatch, steps }: FindingSummary): string {
+  if (isOutage(mismatch)) return 'while its clients ran'
   if (mismatch.stepIndex === undefined) return 'the end, in the state that is left'
   const of = steps.length > 0 ? ` of ${steps.length}` : ''
   const session = steps[mismatch.stepIndex]?.session

@@ -1,3 +1,4 @@
+import { isOutage } from '../../judge/outage.js'
 import { differingCells } from '../../judge/rows/differing-cells.js'
 import { ABOUT_SQLSTATES } from '../../judge/sqlstates.js'
 import type { Evidence } from '../../model/history.js'
@@ -76,7 +77,7 @@ export function differencePattern(
     case 'crash':
     case 'hang':
     case 'order':
-      return plain(answers(evidence, mismatch))
+      return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
   }
 }
 

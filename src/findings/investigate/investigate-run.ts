@@ -1,3 +1,4 @@
+import { INVALIDATES, isOutage } from '../../judge/outage.js'
 import type { Concurrent } from '../../model/history.js'
 import type { CaseId, Plan } from '../../model/plan.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
@@ -18,16 +19,19 @@ export async function concludeRun(
   investigation: Investigation,
 ): Promise<InvestigationResult> {
   const plan = askedAfter(found, concurrent)
-  const { oracle } = found
+  const { oracle, mismatch } = found
   const runs = await repeated(plan, found, sides, investigation)
   if (oracle.needsRepetition && (runs.of === 1 || runs.seen < runs.of)) {
     const doubt =
       runs.of === 1
         ? 'there was no time to run it again, which --duration gives'
         : `it showed in ${runs.seen} of ${runs.of} runs, which may be chance`
-    return { kind: 'doubtful', because: `${found.mismatch.summary}; ${doubt}` }
+    return { kind: 'doubtful', because: `${mismatch.summary}; ${doubt}` }
   }
-  return findingOf(storyOf(found, concurrent), { sides, from, plan, runs })
+  // Somebody may have ended or paused a server that has come back. Nobody causes an internal error.
+  const isOpen = isOutage(mismatch) && !mismatch.summary.startsWith(INVALIDATES)
+  const counted = isOpen && runs.seen === 1 ? { ...runs, seen: 0, of: runs.of - 1 } : runs
+  return findingOf(storyOf(found, concurrent), { sides, from, plan, runs: counted })
 }
 
 /**

@@ -1,9 +1,10 @@
+import { isOutage } from '../../judge/outage.js'
 import type { ClientEvent } from '../../model/client.js'
 import { isOfRows } from '../../model/gravity.js'
 import type { Concurrent, History } from '../../model/history.js'
 import type { Step } from '../../model/plan.js'
 import { type Sides, tryPlan } from '../../trial/trial.js'
-import { differencesIn } from '../differences.js'
+import { type CaseDifference, differencesIn, isSurvived } from '../differences.js'
 import { isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { MismatchTrial } from './candidates.js'
@@ -17,7 +18,7 @@ const STATEMENTS_MAX = 500
  * then it is the fault of a statement, which a client meets without the others. Undefined for a mismatch of a single client.
  */
 export async function oneAfterAnother(
-  { trial: { evidence }, oracle, mismatch: { stepIndex, mismatch: kind } }: FoundMismatch,
+  { trial: { evidence }, oracle, mismatch: { stepIndex, summary, mismatch: kind } }: FoundMismatch,
   sides: Sides,
   { oracles, settings }: Investigation,
 ): Promise<MismatchTrial | undefined> {
@@ -26,11 +27,15 @@ export async function oneAfterAnother(
   const run = async (steps: readonly Step[]) => {
     const trial = await tryPlan({ ...plan, steps, features: [] }, sides, oracles, settings)
     // A wrong tag is in every replay, and is not why a commit was lost. Binary in place of text is why a value is misread.
-    const all = differencesIn(trial, sides.profile)
-      .all.filter(
-        ({ key }) =>
-          key.kind === kind || !isOfReporting(key) || (kind === 'value' && key.fault === 'binary'),
+    const mayExplain = (one: CaseDifference) => {
+      const { key } = one
+      if (isOutage({ summary })) return key.kind === kind && !isOfReporting(key) && !isSurvived(one)
+      return (
+        key.kind === kind || !isOfReporting(key) || (kind === 'value' && key.fault === 'binary')
       )
+    }
+    const all = differencesIn(trial, sides.profile)
+      .all.filter(mayExplain)
       .map(({ mismatch }) => mismatch)
     return all[0] && { trial, mismatch: all[0], kinds: all.map(({ mismatch }) => mismatch) }
   }

@@ -1,6 +1,8 @@
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
+import { noOutage } from '../../../oracles/no-outage/no-outage.js'
+import { defineProgram, type Plan, statement } from '../../../src/building-blocks.js'
 import { runCampaign } from '../../../src/campaign/campaign.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Workload } from '../../../src/model/workload.js'
@@ -15,61 +17,74 @@ const two = twoDuckDBs('invalidated')
 
 const { plan } = parseCase(`${[...INVALIDATING, 'SELECT * FROM t'].join(';\n')};\n`, 'a.sql')
 
-const invalidating: Workload = {
+const invalidating: Omit<Workload, 'plan'> = {
   name: 'invalidating',
   summary: '',
   requires: [],
   features: [],
-  plan: () => fc.constant(plan),
+}
+
+const client = defineProgram({
+  name: 'invalidates',
+  summary: 'Opens its own connection, as the clients of a storm do.',
+  connects: true,
+  read: () => ({}),
+  start: function* () {
+    yield { kind: 'open' }
+    for (const sql of INVALIDATING) yield { kind: 'send', statement: statement(sql) }
+  },
+})
+
+async function findingsOf(sent: Plan, lanes = 1) {
+  const { port } = await startServer()
+  const subjects: PgTarget[] = []
+  // One after the other, because each probes the endpoint under the same name.
+  while (subjects.length < lanes)
+    subjects.push(
+      await openPgTarget({
+        name: 'subject',
+        endpoints: parsePgUrl(`postgres://u@127.0.0.1:${port}/lab`, { environment: {} }),
+        profile: 'generic',
+        files: undefined,
+      }),
+    )
+  onTestFinished(async () => void (await Promise.all(subjects.map((one) => one.close()))))
+  const sides = subjects.map((subject) => ({
+    reference: two.reference,
+    subject,
+    profile: subject.profile,
+  }))
+  const [first] = sides
+  if (!first) throw new Error('there is no lane')
+  const events: EventBody[] = []
+  const end = await runCampaign(
+    first,
+    {
+      seed: 1n,
+      workloads: [{ ...invalidating, plan: () => fc.constant(sent) }],
+      context: { supports: () => true, maxSteps: 10 },
+      budget: { cases: 4 },
+      lanes: sides,
+      pause: async () => undefined,
+      settings: { ...two.settings, programs: new Map([[client.name, client]]) },
+      oracles: [noOutage, differential],
+      confirm: 1,
+      reduceBudgetMs: 0,
+      nowMs: () => performance.now(),
+      awayMsMax: 0,
+      signal: new AbortController().signal,
+      perturbed: async () => [],
+    },
+    (event) => events.push(event),
+  )
+  expect(end).toMatchObject({ kind: 'lost', target: 'subject' })
+  return events.filter(({ type }) => type === 'finding-closed')
 }
 
 test.each([1, 2])(
   'the statement that invalidates the database of an endpoint is a finding, with %i cases at once',
   async (lanes) => {
-    const { port } = await startServer()
-    const subjects: PgTarget[] = []
-    // One after the other, because each probes the endpoint under the same name.
-    while (subjects.length < lanes)
-      subjects.push(
-        await openPgTarget({
-          name: 'subject',
-          endpoints: parsePgUrl(`postgres://u@127.0.0.1:${port}/lab`, { environment: {} }),
-          profile: 'generic',
-          files: undefined,
-        }),
-      )
-    onTestFinished(async () => void (await Promise.all(subjects.map((one) => one.close()))))
-    const sides = subjects.map((subject) => ({
-      reference: two.reference,
-      subject,
-      profile: subject.profile,
-    }))
-    const [first] = sides
-    if (!first) throw new Error('there is no lane')
-    const events: EventBody[] = []
-    const end = await runCampaign(
-      first,
-      {
-        seed: 1n,
-        workloads: [invalidating],
-        context: { supports: () => true, maxSteps: 10 },
-        budget: { cases: 4 },
-        lanes: sides,
-        pause: async () => undefined,
-        settings: two.settings,
-        oracles: [differential],
-        confirm: 1,
-        reduceBudgetMs: 0,
-        nowMs: () => performance.now(),
-        awayMsMax: 0,
-        signal: new AbortController().signal,
-        perturbed: async () => [],
-      },
-      (event) => events.push(event),
-    )
-    expect(end).toMatchObject({ kind: 'lost', target: 'subject' })
-    const closed = events.filter(({ type }) => type === 'finding-closed')
-    expect(closed).toMatchObject([
+    expect(await findingsOf(plan, lanes)).toMatchObject([
       {
         mismatch: { mismatch: 'crash', summary: 'an internal error has invalidated the database' },
         observed: expect.stringContaining('since then its database answers nothing'),
@@ -78,3 +93,16 @@ test.each([1, 2])(
     ])
   },
 )
+
+test('a database that a concurrent client invalidates is a finding, whose case has the clients', async () => {
+  const clients = [{ session: 'a', program: client.name, args: {}, at: 0 }]
+  expect(await findingsOf({ ...plan, steps: [], clients })).toMatchObject([
+    {
+      mismatch: {
+        summary: expect.stringContaining('invalidates the database under concurrent clients: '),
+        subject: expect.stringContaining('a was running ALTER TABLE t ADD COLUMN'),
+      },
+      case: expect.stringContaining(client.name),
+    },
+  ])
+})

@@ -2,15 +2,18 @@ import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
+import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { differencesIn } from '../../../src/findings/differences.js'
 import { Queue } from '../../../src/findings/queue.js'
+import { lookIntoCase } from '../../../src/findings/whole-case.js'
+import { Interrupted } from '../../../src/model/errors.js'
 import type { Target } from '../../../src/model/target.js'
 import { QUESTIONS } from '../../../src/report/case-tables.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget, mistakenTarget, wrongCells } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
-import { FROM } from './recorded.js'
+import { FROM, Recorded } from './recorded.js'
 
 const two = twoDuckDBs('lost')
 
@@ -99,4 +102,23 @@ async function taken(isUrgentFirst: boolean) {
 test('many lost queries give way to lesser differences, those of questions first, until time is short', async () => {
   expect(await taken(false)).toBe('crash crash type outcome crash crash crash')
   expect(await taken(true)).toBe('crash crash crash crash crash type outcome')
+})
+
+test('a difference is listed again when the run ends while it is looked into', async () => {
+  const wrong = lyingTarget(
+    two.honest,
+    wrongCells('DATE', () => null),
+  )
+  const { trial } = await tried("SELECT DATE '2024-01-02';", wrong)
+  const subject = { ...wrong, reset: () => Promise.reject(new Interrupted()) }
+  const options = {
+    ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
+    ...{ confirm: 1, reduceBudgetMs: 0, nowMs: () => 0, perturbed: async () => [] },
+    signal: new AbortController().signal,
+  }
+  const record = new Recorded()
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  await expect(lookIntoCase(trial, FROM, { sides, options, record })).rejects.toThrow(Interrupted)
+  // The end of its case has closed the first entry.
+  expect(record.unfollowed).toHaveLength(2)
 })

@@ -1,0 +1,19 @@
+import type { Outcome } from '../model/outcome.js'
+
+const SILENT_NS_MAX = 30_000_000_000n
+
+/** Tells when clients give up on an endpoint. On a frozen one, each of their many attempts would wait for its time limit. */
+export class Silence {
+  /** Set once a login has failed after nobody got an answer for a long time. */
+  isTooLong = false
+  private answeredNs: bigint | undefined
+
+  constructor(private readonly nowNs: () => bigint) {}
+
+  see(outcome: Outcome | undefined, isLogin = false): void {
+    const nowNs = this.nowNs()
+    if (outcome?.kind !== 'unknown' || this.answeredNs === undefined) this.answeredNs = nowNs
+    else if (isLogin || outcome.isOpened === false)
+      this.isTooLong ||= nowNs - this.answeredNs > SILENT_NS_MAX
+  }
+}

@@ -1,0 +1,131 @@
+import type { ClientEvent } from '../model/client.js'
+import { clipLine } from '../model/clip.js'
+import type { StepRecord } from '../model/history.js'
+import type { Outcome } from '../model/outcome.js'
+import type { Mismatch } from '../model/verdict.js'
+
+/** A statement, or an attempt to connect, which has no `sql`. */
+interface Request extends Pick<StepRecord, 'session' | 'invokedNs' | 'completedNs'> {
+  readonly sql?: string
+  readonly outcome: Outcome | undefined
+}
+
+export const OUTAGE_ORACLE = 'no-outage'
+
+const ENDS = 'the server ends under concurrent clients'
+export const CLOSES_ALL = 'the server closes every connection under concurrent clients'
+const FREEZES = 'the server stops answering anybody under concurrent clients'
+export const INVALIDATES = 'an internal error invalidates the database under concurrent clients'
+
+const STATEMENTS_SHOWN_MAX = 8
+const STATEMENT_LENGTH_MAX = 200
+
+const NOT_LISTENING = /^(?:Nothing listens on|There is no socket) /
+const CANNOT_CONNECT_NOW = '57P03'
+
+/**
+ * Finds the moment at which a server crashed or froze under concurrent clients. A lost connection alone is no outage, and neither
+ * is a refused one: the server may be full. `steps` are those of the plan, before and after its clients.
+ */
+export function outageIn(
+  events: readonly ClientEvent[],
+  nodeCount: number,
+  steps: readonly StepRecord[] = [],
+): Mismatch | undefined {
+  const all = requestsIn(events)
+  const invalidated = invalidationIn(all)
+  const isMeant = events.some((event) => event.kind === 'fault' && event.action !== 'cut')
+  if (invalidated || isMeant) return invalidated
+  const answers = [...all, ...steps.map((step) => ({ ...step, outcome: step.outcomes.at(-1) }))]
+    .filter(isAnswered)
+    .sort((one, other) => Number(one.completedNs - other.completedNs))
+  // A node of a cluster may have been down before the case. A lost connection shows that it was not.
+  const alive = nodeCount > 1 ? all.find(isUnanswered) : answers[0]
+  const down = alive && all.find((one) => isDown(one) && one.completedNs > alive.completedNs)
+  if (down) return outage('crash', ENDS, down, all)
+  const lastNs = answers.at(-1)?.completedNs ?? 0n
+  const silent = all.filter((one) => one.completedNs > lastNs)
+  const login = silent.find((one) => isLogin(one) && one.invokedNs > lastNs)
+  if (!login || !silent.some(isUnanswered)) return undefined
+  // A proxy in front of a server that has ended accepts connections, and closes them.
+  return silent.some(({ outcome }) => outcome?.kind === 'unknown' && outcome.reason === 'timeout')
+    ? outage('hang', FREEZES, login, all)
+    : outage('crash', CLOSES_ALL, login, all)
+}
+
+/** Whether a mismatch is about the whole server, and not about the answer to one statement. */
+export function isOutage({ summary }: Pick<Mismatch, 'summary'>): boolean {
+  return [ENDS, CLOSES_ALL, FREEZES, INVALIDATES].some((words) => summary.startsWith(words))
+}
+
+/** Without the requests that goldeneye itself has ended. */
+function requestsIn(events: readonly ClientEvent[]): readonly Request[] {
+  const cutsNs = events.flatMap((event) => (event.kind === 'fault' ? event.invokedNs : []))
+  return events.flatMap((event): readonly Request[] => {
+    if (event.kind !== 'statement' && event.kind !== 'connection') return []
+    const { session, invokedNs, completedNs } = event
+    const [sql, outcome] =
+      event.kind === 'statement'
+        ? [event.statement.sql, event.outcomes.at(-1)]
+        : [undefined, event.outcome]
+    const isOwn =
+      outcome?.kind === 'unknown' &&
+      !outcome.isInvalidated &&
+      (outcome.isCut || cutsNs.some((ns) => invokedNs <= ns && ns <= completedNs))
+    return isOwn ? [] : [{ session, invokedNs, completedNs, sql, outcome }]
+  })
+}
+
+/** The other clients only hear that the database was invalidated before. */
+function invalidationIn(all: readonly Request[]): Mismatch | undefined {
+  const cause = all.find(
+    ({ outcome }) =>
+      outcome?.kind === 'unknown' && outcome.isInvalidated && outcome.isSent !== false,
+  )
+  const error = cause && detailOf(cause).replace(/^.*? Error: /, '')
+  return cause && outage('crash', `${INVALIDATES}: ${error}`, cause, all)
+}
+
+function isAnswered(request: Request): boolean {
+  return request.outcome !== undefined && request.outcome.kind !== 'unknown' && !isDown(request)
+}
+
+function isUnanswered(request: Request): boolean {
+  return request.outcome?.kind === 'unknown' && !isLogin(request)
+}
+
+function isLogin({ sql, outcome }: Request): boolean {
+  return sql === undefined || (outcome?.kind === 'unknown' && outcome.isOpened === false)
+}
+
+function isDown({ outcome }: Request): boolean {
+  if (outcome?.kind === 'error') return outcome.sqlstate === CANNOT_CONNECT_NOW
+  return outcome?.kind === 'unknown' && NOT_LISTENING.test(outcome.detail)
+}
+
+function detailOf({ outcome }: Request): string {
+  if (outcome?.kind === 'error') return outcome.message
+  return outcome?.kind === 'unknown' ? outcome.detail : ''
+}
+
+/** Lists the last statement of each session before `proof` if it has no answer: one of them is the likely cause. */
+function outage(
+  mismatch: 'crash' | 'hang',
+  summary: string,
+  proof: Request,
+  all: readonly Request[],
+): Mismatch {
+  const isSent = ({ outcome }: Request) =>
+    outcome?.kind !== 'unknown' || outcome.isSent !== false || outcome.isInvalidated
+  const before = all.filter((one) => isSent(one) && one.invokedNs < proof.completedNs)
+  const last = new Map([proof, ...before].map((one) => [one.session, one]))
+  const running = [...last.values()].filter(isUnanswered).slice(0, STATEMENTS_SHOWN_MAX)
+  const lines = running.map(
+    ({ session, sql = '' }) => `${session} was running ${clipLine(sql, STATEMENT_LENGTH_MAX)}`,
+  )
+  return {
+    ...{ kind: 'mismatch', mismatch, stepIndex: undefined, summary, ignored: [] },
+    reference: 'the server goes on answering',
+    subject: [detailOf(proof), ...lines].join('\n'),
+  }
+}
