@@ -51,9 +51,11 @@ export const STORES_WRONG = 'stores wrong rows or definitions'
 /** Errors that depend on what is stored. A parser or a missing feature does not. */
 const OF_STORED = /error (?:binder|catalog|conversion) /
 
-/** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not. */
+/** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not, and a list of what it takes for text is text[]. */
 export function alwaysOf(key: DifferenceKey): Look {
-  return constantFault(key)?.replace(/ n$/, '')
+  return constantFault(key)
+    ?.replace(/ n$/, '')
+    .replace(/ oid 1009$/, ' oid 25')
 }
 
 export function silenceOf({ kind, oracle }: DifferenceKey): Look {
@@ -181,12 +183,17 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   },
   // A row with one wrong length is unreadable in whichever way its other bytes make it. NoData describes a statement without rows.
   protocol: ({ shows }) =>
-    MISCOUNTED.test(shows) ? 'a wrong length' : shows.replace("'n'", "'T'"),
+    MISCOUNTED.test(shows)
+      ? 'a wrong length'
+      : shows.replace("'n'", "'T'").replace(DESCRIBED_AS_BINARY, 'described as binary'),
   // In a text of several statements, `shows` may be of another one than that with the error.
   'error-class': ({ fault }) => fault,
   // Several oracles notice that an error aborts its transaction, each in its own words.
   status: ({ change }) => change?.startsWith('an error ') && change,
 }
+
+/** Of a NULL or a text nobody can tell in which format it has come. */
+const DESCRIBED_AS_BINARY = /^results (?:are described as|come in) binary.*/
 
 const MISCOUNTED =
   /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length|^no message has/

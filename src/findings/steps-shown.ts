@@ -12,6 +12,8 @@ export function stepsShown(evidence: Evidence) {
     text: stepText(step),
     ...(step.kind === 'statement' &&
       step.statement.delivery !== 'simple' && { delivery: printDelivery(step.statement) }),
+    ...(step.kind === 'statement' &&
+      step.statement.params.some(({ text }) => text === null) && { hasNull: true }),
     reference: answer(evidence.reference.records[index]),
     subject: answer(evidence.subject.records[index]),
   }))

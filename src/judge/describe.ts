@@ -56,8 +56,10 @@ export function describeOutcome(outcome: Outcome | undefined): string {
       const code = outcome.lacksSqlstate ? 'without SQLSTATE' : (outcome.sqlstate ?? '')
       return `${`error ${outcome.errorClass} ${code}`.trim()}: ${firstLine(outcome.message)}`
     }
-    case 'violation':
-      return `protocol violation: ${outcome.what} (bytes ${outcome.hex})`
+    case 'violation': {
+      const due = outcome.unanswered ? `; ${outcome.unanswered} is not answered` : ''
+      return `protocol violation: ${outcome.what} (bytes ${outcome.hex})${due}`
+    }
     case 'unknown':
       return `unknown (${outcome.reason}): ${firstLine(outcome.detail)}`
     default:

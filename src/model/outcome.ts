@@ -63,6 +63,8 @@ export interface Violation {
   readonly what: string
   /** The first bytes of the message (256 at most), in lower-case hexadecimal. */
   readonly hex: string
+  /** The client's message whose answer was due in its place, such as `Describe`. */
+  readonly unanswered?: string
 }
 
 /** Nobody knows whether the statement was executed. No code may assume either. */

@@ -43,6 +43,8 @@ const stepSchema = z.object({
   driver: z.string().optional(),
   text: z.string(),
   delivery: z.string().optional(),
+  /** Whether one of its parameters is NULL. */
+  hasNull: z.boolean().optional(),
   reference: z.string(),
   subject: z.string(),
 })

@@ -134,7 +134,8 @@ const WORDS: Readonly<Record<string, Words>> = {
     const manner = how.startsWith('another ') ? '' : ` (${how})`
     // The statement comes last, so that a long headline loses its end and not the values.
     if (text === undefined) return `a wrong value of type ${types}${manner}: ${summary}${where}`
-    const sent = `${right} is sent as ${text || 'an empty text'}${withDelivery(stepOf(finding))}`
+    const needs = sighting?.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
+    const sent = `${right} is sent as ${text || 'an empty text'}${needs}`
     // Only where a client was seen to misread such a text is that claimed.
     return reads === undefined || reads.startsWith(' (oid ')
       ? `values of type ${types} are not written as PostgreSQL or DuckDB writes them: ${sent}`
@@ -171,7 +172,7 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   'error-class': (finding) => {
     const { summary, subject } = finding.mismatch
-    const [, right] = /^(\S+) became \S+(?: or \S+)*$/.exec(summary) ?? []
+    const [, right] = /^(\S+) became (?:\S+(?: or \S+)*$|an internal error)/.exec(summary) ?? []
     if (right === undefined) return undefined
     return `an error of class ${right} is due${atStatement(finding)}, and another comes: ${subject.replace(/^error /, '')}`
   },
@@ -214,7 +215,8 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (summary.includes("type 'Z' has no place") && before?.delivery?.includes('fetch='))
       return `a ReadyForQuery comes in place of the next answer${afterStep(before)}`
     const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
-    return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}`
+    const due = /; \w+ is not answered$/.exec(subject) ?? ''
+    return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}${due}`
   },
   state: endState,
   nodes: endState,
@@ -249,19 +251,29 @@ function during(finding: Headlined): string {
   const isError = /^error (?!not-sent)/.test(reference)
   if (isError) return ' in place of an error'
   const types = typesOf(finding)
-  if (types.length > 1) return ` at values of type ${listed(types)}`
+  if (types.length > 1)
+    return ` at values of type ${listed(types, TYPES_LENGTH_MAX)}${withDelivery(stepOf(finding))}`
   return atStatement(finding)
 }
 
 function withDelivery(step: EventStep | undefined): string {
-  return step?.delivery === undefined ? '' : ` with the delivery ${step.delivery}`
+  const how = [
+    step?.delivery && `the delivery ${step.delivery}`,
+    step?.hasNull && 'a NULL parameter',
+  ]
+  return how.some(Boolean) ? ` with ${how.filter(Boolean).join(' and ')}` : ''
 }
 
 function atStatement(finding: Headlined): string {
   const text = statementOf(finding)
   // A query that only reads a table shows what has happened before it.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text)
-  const before = isPlain && historyOf(finding)
+  // So does an error whose smallest case needs a transaction.
+  const isLater =
+    finding.mismatch.mismatch === 'outcome' &&
+    finding.reduced?.minimal &&
+    finding.steps?.some((step) => statementKind(step.text) === 'BEGIN')
+  const before = (isPlain || isLater) && historyOf(finding)
   const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const shown = text || (stepOf(finding) && 'an empty statement')
   return shown
@@ -275,6 +287,8 @@ const OF_SESSION = /^-- (\w+ session \S+)$/
 function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
   const before = steps.slice(0, mismatch.stepIndex ?? 0).map(({ text }) => text)
   const last = before.at(-1)
+  if (steps[before.length - 1]?.reference.startsWith('error '))
+    return `a failed ${statementKind(last ?? '')}`
   if (last === undefined || statementKind(last) === 'SELECT') return undefined
   if (!OF_SESSION.test(last)) return last
   const kinds = before.map((text) => OF_SESSION.exec(text)?.[1] ?? statementKind(text))

@@ -60,13 +60,13 @@ export function remarksOf(
   return filled([
     // Pages have all of each finding.
     ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
-    ['Same cause', summary.groups.map(groupText), ''],
     ['Versions', [versionsText(summary)], ''],
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
     ['Lost', summary.lost.map((one) => `${one.target} is lost: ${one.reason}`), '! ', 'info'],
     ['Mismatches that were not followed up', leftOpenTexts(summary), '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
+    ['Same cause', summary.groups.map(groupText), ''],
     ['Left out', notRun.filter((one) => one.isLeftOut).map(notRunText), 'left out: '],
     ['Hardly executed', hardlyExecuted(summary), '! ', 'info'],
     [

@@ -1,7 +1,7 @@
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
-import { type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
-import { statement } from '../../model/statement.js'
+import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
+import { type Statement, statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -21,8 +21,8 @@ interface Hypothesis {
 }
 
 /**
- * Names a fault that looks different in every statement that shows it: sessions have no connection of their own, a NULL parameter
- * is lost, or an earlier statement has no effect. It is the first with which the reference answers as the subject did.
+ * Names a fault that looks different in every statement that shows it: sessions have no connection of their own, a parameter
+ * is changed, or an earlier statement has no effect. It is the first with which the reference answers as the subject did.
  * Throws TargetLost and Interrupted.
  */
 export async function diagnosisOf(
@@ -40,7 +40,7 @@ export async function diagnosisOf(
     : []
   for (const { diagnosis, plan, begin } of [
     ...ofConnection,
-    ...withEmptyParameters(evidence.plan),
+    ...(await ofParameters(evidence.plan, subject, settings)),
     ...committingAtClose(evidence),
     ...withoutEffect(evidence, found.mismatch),
   ]) {
@@ -71,17 +71,36 @@ function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
     .slice(-TRIED_MAX)
 }
 
-/** On the wire, NULL and the empty text differ only in their length, -1 and 0. */
-function withEmptyParameters(plan: Plan): readonly Hypothesis[] {
-  if (!statementsOf(plan).some(({ params }) => params.some(({ text }) => text === null))) return []
-  const steps = plan.steps.map((step) => {
-    if (step.kind !== 'statement') return step
-    const params = step.statement.params.map((one) =>
-      one.text === null ? { type: 'VARCHAR', text: '' } : one,
-    )
-    return { ...step, statement: { ...step.statement, params } }
+type Parameter = Statement['params'][number]
+
+async function ofParameters(
+  plan: Plan,
+  subject: Target,
+  settings: TrialSettings,
+): Promise<readonly Hypothesis[]> {
+  const all = statementsOf(plan).flatMap(({ params }) => params)
+  const asText = (text: string) => ({ type: 'VARCHAR', text })
+  const last = all.findLast(({ type, text }) => type === 'VARCHAR' && text !== null)
+  const echo =
+    last && statement('SELECT hex($1::VARCHAR)', { params: [last], delivery: 'extended' })
+  const [hex] = echo ? await valuesOf(planOfStatements([echo]), subject, settings) : []
+  const arrived = hex ? Buffer.from(hex, 'hex').toString() : undefined
+  const changes: Record<string, (one: Parameter) => Parameter | false> = {
+    // On the wire, the two differ only in their length, -1 and 0.
+    'a NULL parameter is taken for an empty text': ({ text }) => text === null && asText(''),
+    'the declared type of a parameter is ignored': ({ type, text }) =>
+      type !== 'VARCHAR' && text !== null && asText(text),
+    'the text of a parameter is changed': (one) =>
+      one === last && arrived !== undefined && arrived !== one.text && asText(arrived),
+  }
+  return Object.entries(changes).flatMap(([diagnosis, change]) => {
+    const steps = plan.steps.map((step) => {
+      if (step.kind !== 'statement') return step
+      const params = step.statement.params.map((one) => change(one) || one)
+      return { ...step, statement: { ...step.statement, params } }
+    })
+    return all.some(change) ? { diagnosis, plan: { ...plan, steps } } : []
   })
-  return [{ diagnosis: 'a NULL parameter is taken for an empty text', plan: { ...plan, steps } }]
 }
 
 /** Some servers report no transaction and have one. Outside of one, each statement has another number. */

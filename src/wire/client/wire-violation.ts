@@ -9,13 +9,20 @@ export class WireViolation extends Error {
   constructor(
     readonly what: string,
     private readonly bytes: Uint8Array,
+    private readonly unanswered?: string,
   ) {
     super(what)
   }
 
   asOutcome(): Violation {
     const shown = Buffer.from(this.bytes.subarray(0, VIOLATION_BYTES_MAX))
-    return { kind: 'violation', what: this.what, hex: shown.toString('hex') }
+    const { what, unanswered } = this
+    return {
+      kind: 'violation',
+      what,
+      hex: shown.toString('hex'),
+      ...(unanswered && { unanswered }),
+    }
   }
 }
 

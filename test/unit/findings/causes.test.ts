@@ -492,3 +492,19 @@ test.each([
     expect(causes.add({ id: 'at once', status: 'flaky', case: atOnce }, seen, seen)).toBe(cause)
   },
 )
+
+test.each([
+  ['type', 'UUID became oid 25', 'UUID[] became oid 1009'],
+  [
+    'protocol',
+    'results are described as binary and come as text',
+    'results come in binary where the client has asked for text',
+  ],
+] as const)('a finding of the kind %s, "%s", explains "%s"', (kind, first, later) => {
+  const causes = new Causes()
+  const one = hang('SELECT NULL', 'UUID')
+  const key = { ...one.key, kind, shows: first }
+  const { plan } = one.evidence
+  causes.add({ id: 'GE-1', status: 'confirmed', case: { header: {}, plan } }, key, key)
+  expect(causes.explaining({ ...one, key: { ...key, shows: later } })).toBe('GE-1')
+})

@@ -569,26 +569,35 @@ test('a value that was accepted in a VALUES list stays accepted without one', as
   expect(found).toMatchObject({ cases: [], accepted: ['accepted'] })
 })
 
-test('NULL parameters that arrive as empty texts are one cause of wrong values and of errors', async () => {
+test.each([
+  [
+    'a NULL parameter is taken for an empty text',
+    'VARCHAR NULL',
+    ['$1::VARCHAR IS NULL', '$1::DATE'],
+  ],
+  ['the declared type of a parameter is ignored', "INTEGER '1'", ['$1 + 1', 'typeof($1)']],
+  ['the text of a parameter is changed', "VARCHAR '{a=1}'", ['$1', '$1::MAP(TEXT, INT)']],
+])('%s: that is one cause of wrong values and of errors', async (diagnosis, param, values) => {
   const open: Target['open'] = async (...where) => {
     const session = await two.honest.open(...where)
     return {
       send: (sent, limits) => {
-        const params = sent.params.map((one) =>
-          one.text === null ? { type: 'VARCHAR', text: '' } : one,
-        )
+        const params = sent.params.map(({ text }) => ({
+          type: 'VARCHAR',
+          text: text?.replace('{', '[') ?? '',
+        }))
         return session.send({ ...sent, params }, limits)
       },
       cancel: () => session.cancel(),
       close: () => session.close(),
     }
   }
-  const text = ['$1::VARCHAR IS NULL', '$1::DATE']
-    .map((value) => `-- @delivery extended\n-- @params VARCHAR NULL\nSELECT ${value};`)
+  const text = values
+    .map((value) => `-- @delivery extended\n-- @params ${param}\nSELECT ${value};`)
     .join('\n')
   const subject = { ...lyingTarget(two.honest, () => undefined), open }
   const { causes, diagnoses } = await lookedInto(text, () => undefined, subject)
-  expect(diagnoses).toEqual(Array(2).fill('a NULL parameter is taken for an empty text'))
+  expect(diagnoses).toEqual([diagnosis, diagnosis])
   expect(causes).toBe(1)
 })
 

@@ -253,3 +253,51 @@ test('a ReadyForQuery too many is named by the paged query before it', () => {
     'a ReadyForQuery comes in place of the next answer after FROM t with the delivery extended fetch=2',
   )
 })
+
+test.each([
+  [
+    { mismatch: 'crash' },
+    { text: 'SELECT $1', delivery: 'extended', hasNull: true },
+    {},
+    'extended and a NULL parameter',
+  ],
+  [
+    { mismatch: 'value', summary: '(0) became (not INTEGER: false)' },
+    { text: 'SELECT xor(0, 0)' },
+    { sighting: { types: ['INTEGER'], shows: 'INTEGER: a value became no value', uses: ['xor'] } },
+    '0 is sent as false at SELECT xor(0, 0)',
+  ],
+  [
+    {
+      mismatch: 'error-class',
+      summary: 'constraint became an internal error of the endpoint',
+      subject: 'error internal XX000: unknown type',
+    },
+    { text: 'COPY t FROM STDIN' },
+    {},
+    'at COPY t FROM STDIN, and another comes: internal XX000: unknown type',
+  ],
+  [
+    { mismatch: 'protocol', subject: '(bytes 43); Describe is not answered' },
+    { text: 'SELECT 1' },
+    {},
+    '; Describe is not answered',
+  ],
+] as const)(
+  'the headline of %j names what its smallest case needs',
+  (mismatch, step, more, said) => {
+    expect(headline(mismatch, step, more)).toContain(said)
+  },
+)
+
+test('an error in a transaction names the failure before it', () => {
+  const steps = ['BEGIN', 'INSERT INTO t VALUES (NULL)', 'ROLLBACK'].map((text, at) => ({
+    session: 'a',
+    text,
+    reference: at === 1 ? 'error constraint' : 'done',
+  }))
+  const mismatch = { mismatch: 'outcome', subject: 'error transaction', stepIndex: 2 } as const
+  expect(headline(mismatch, {}, { steps, reduced: { minimal: true } })).toBe(
+    'an error comes at ROLLBACK after a failed INSERT: transaction',
+  )
+})

@@ -406,6 +406,26 @@ describe('pages of a portal', () => {
     expect(backend.heard.join('')).toMatch(/^PBDEHS$/)
   })
 
+  test.each([1, 2])(
+    'that are too long are one violation, with an error and %i ReadyForQuery after it',
+    async (count) => {
+      const rest = [failure('unknown message'), ...Array.from({ length: count }, () => ready())]
+      const page = all(opening, ROW, ROW, ROW, complete('SELECT 3'), ...rest)
+      const backend = await startBackend((type) => (type === 'H' ? page : undefined))
+      expect((await run(await linkTo(backend), paged)).outcomes).toMatchObject([
+        { what: expect.stringContaining('a row more') },
+      ])
+    },
+  )
+
+  test('without a description name the request that was not answered', async () => {
+    const page = all(message('1'), message('2'), complete('SELECT 0'))
+    const backend = await startBackend((type) => (type === 'H' ? page : undefined))
+    expect((await run(await linkTo(backend), paged)).outcomes).toMatchObject([
+      { unanswered: 'Describe' },
+    ])
+  })
+
   test('without an end are given up', async () => {
     let executes = 0
     const backend = await startBackend((type) => {

@@ -34,6 +34,15 @@ const CELL_BYTES = 16
 
 const DATA_ROW = 'D'.charCodeAt(0)
 
+/** The requests that have one answer of their own, which an endpoint may leave out. */
+const UNANSWERED: Readonly<Partial<Record<OwedAnswer['kind'], string>>> = {
+  parse: 'Parse',
+  bind: 'Bind',
+  describe: 'Describe',
+  'describe-first': 'Describe',
+  'describe-only': 'Describe',
+}
+
 interface OpenResult {
   readonly columns: readonly Column[]
   /** Whether a column's cells are read with a character for each byte. */
@@ -83,6 +92,11 @@ export class Answers {
     return this.owed.length === 0
   }
 
+  /** Whether the last answer has broken the protocol. Surplus messages after it are no outcomes: they may come with it, or later. */
+  get isBroken(): boolean {
+    return this.outcomes.at(-1)?.kind === 'violation'
+  }
+
   /** Grows with every row and every statement that is done. */
   get progress(): number {
     return this.bytes + this.outcomes.length
@@ -93,7 +107,7 @@ export class Answers {
     if (frame.type === DATA_ROW) return this.takeRow(frame)
     const message = readMessage(frame)
     if (message.hasBrokenText) this.flawed(frame, 'has text that is not UTF-8')
-    if (this.hasFailed && message.kind !== 'ready') throw notNow(frame)
+    if (this.hasFailed && message.kind !== 'ready') throw this.notNow(frame)
     return this.takeMessage(message, frame) ?? this.takeHeld(0)
   }
 
@@ -128,7 +142,7 @@ export class Answers {
       case 'copy-in':
         return this.sendCopy(frame)
       default:
-        throw notNow(frame)
+        throw this.notNow(frame)
     }
   }
 
@@ -146,14 +160,14 @@ export class Answers {
   }
 
   private paid(kind: OwedAnswer['kind'], frame: BufferedMessage): undefined {
-    if (this.head !== kind) throw notNow(frame)
+    if (this.head !== kind) throw this.notNow(frame)
     this.owed.shift()
   }
 
   /** Without a description of the portal, rows are read as the client knows them. */
   private bound(frame: BufferedMessage): undefined {
     const head = this.owed[0]
-    if (head?.kind !== 'bind') throw notNow(frame)
+    if (head?.kind !== 'bind') throw this.notNow(frame)
     this.owed.shift()
     const columns = this.known ?? head.columns
     this.known = columns?.map((column, at) => inFormat(column, isBinaryAt(head.formats, at)))
@@ -168,7 +182,7 @@ export class Answers {
   private describedParameters(oids: readonly number[], frame: BufferedMessage): undefined {
     const head = this.owed[0]
     if (head?.kind === 'describe-only') return
-    if (head?.kind !== 'describe-first') throw notNow(frame)
+    if (head?.kind !== 'describe-first') throw this.notNow(frame)
     const kindOf = (oid = 0) => pgTypeOf(oid)?.kind ?? oid
     const at = head.oids.findIndex((oid, index) => oid !== 0 && kindOf(oid) !== kindOf(oids[index]))
     if (at >= 0)
@@ -197,7 +211,8 @@ export class Answers {
     }
     // In a simple query RowDescription begins a result, and NoData is not allowed.
     const isBeginning = this.head === 'query' && columns !== undefined
-    if ((this.head !== 'describe' && !isBeginning) || this.result || this.copy) throw notNow(frame)
+    if ((this.head !== 'describe' && !isBeginning) || this.result || this.copy)
+      throw this.notNow(frame)
     if (this.head === 'describe') this.owed.shift()
     this.known = undefined
     if (columns) this.open(columns)
@@ -206,7 +221,7 @@ export class Answers {
   private takeRow(frame: BufferedMessage): undefined {
     this.openKnown()
     const { result, paging } = this
-    if (!result || this.copy || !this.isRunning || this.hasFailed) throw notNow(frame)
+    if (!result || this.copy || !this.isRunning || this.hasFailed) throw this.notNow(frame)
     result.pageRows += 1
     this.holdBytes(frame, ROW_BYTES + CELL_BYTES * result.columns.length)
     if (paging && result.pageRows > paging.rowsMax)
@@ -222,8 +237,8 @@ export class Answers {
   private completed(tag: string | undefined, frame: BufferedMessage): Buffer | undefined {
     if (tag !== undefined) this.openKnown()
     const { paging } = this
-    if (!this.isRunning || (this.copy && !this.copy.rows)) throw notNow(frame)
-    if (tag === undefined && this.result) throw notNow(frame)
+    if (!this.isRunning || (this.copy && !this.copy.rows)) throw this.notNow(frame)
+    if (tag === undefined && this.result) throw this.notNow(frame)
     const [head] = this.owed
     if (head?.kind === 'query' && head.asRows && !this.copy)
       this.flawed(frame, 'ends a COPY TO STDOUT that has not begun')
@@ -248,7 +263,7 @@ export class Answers {
   /** The page is full, or the endpoint has left out rows. */
   private suspended(frame: BufferedMessage): Buffer | undefined {
     const { paging, result } = this
-    if (!paging || !result) throw notNow(frame)
+    if (!paging || !result) throw this.notNow(frame)
     if (result.pageRows < paging.rowsMax)
       this.flawed(frame, `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`)
     if (!this.flaw && !paging.isAbandoned) {
@@ -266,13 +281,14 @@ export class Answers {
   }
 
   private failed({ sqlstate, message }: ErrorOrNotice): Buffer | undefined {
-    this.push({
-      kind: 'error',
-      errorClass: classOfPgError(sqlstate || undefined, message),
-      sqlstate: sqlstate || undefined,
-      message,
-      ...(!sqlstate && { lacksSqlstate: true as const }),
-    })
+    if (!this.isBroken || this.head !== 'sync')
+      this.push({
+        kind: 'error',
+        errorClass: classOfPgError(sqlstate || undefined, message),
+        sqlstate: sqlstate || undefined,
+        message,
+        ...(!sqlstate && { lacksSqlstate: true as const }),
+      })
     this.hasFailed = true
     if (this.head === 'query') this.owed[0] = { kind: 'sync' }
     const next = this.owed.findIndex(({ kind }) => kind === 'sync')
@@ -293,7 +309,7 @@ export class Answers {
 
   private ready(status: TransactionStatus, frame: BufferedMessage): undefined {
     const isAnswered = this.head === 'query' && this.outcomes.length > 0
-    if ((this.head !== 'sync' && !isAnswered) || this.result || this.copy) throw notNow(frame)
+    if ((this.head !== 'sync' && !isAnswered) || this.result || this.copy) throw this.notNow(frame)
     this.owed.shift()
     // A driver does not go on with a statement that has failed.
     if (this.hasFailed && this.owed[0]?.kind === 'held') this.owed.length = 0
@@ -304,7 +320,7 @@ export class Answers {
   }
 
   private beginCopy({ columns, isBinary }: CopyMessage, frame: BufferedMessage): undefined {
-    if (!this.isRunning || this.result || this.copy) throw notNow(frame)
+    if (!this.isRunning || this.result || this.copy) throw this.notNow(frame)
     const head = this.owed[0]
     const asked = head?.kind === 'query' ? head.asRows : undefined
     const given = isBinary ? 'binary' : 'text'
@@ -315,14 +331,14 @@ export class Answers {
 
   private copied(frame: BufferedMessage): undefined {
     const { copy } = this
-    if (!copy || copy.rows) throw notNow(frame)
+    if (!copy || copy.rows) throw this.notNow(frame)
     this.holdBytes(frame, ROW_BYTES + CELL_BYTES * copy.columns)
     if (copy.format) copy.data.push(frame.buffer.subarray(frame.body, frame.end))
   }
 
   private endCopy(frame: BufferedMessage): undefined {
     const { copy } = this
-    if (!copy || copy.rows) throw notNow(frame)
+    if (!copy || copy.rows) throw this.notNow(frame)
     copy.rows = []
     if (!copy.format) return
     const read = copy.format === 'text' ? copyTextRows : copyBinaryRows
@@ -335,7 +351,7 @@ export class Answers {
 
   /** During COPY FROM STDIN a server ignores Sync, so one that was already sent is sent again. */
   private sendCopy(frame: BufferedMessage): Buffer {
-    if (!this.isRunning || this.result || this.copy) throw notNow(frame)
+    if (!this.isRunning || this.result || this.copy) throw this.notNow(frame)
     const data = copyMessages(this.data)
     this.data = NO_DATA
     const held = this.takeHeld(1)
@@ -360,6 +376,11 @@ export class Answers {
   private flawed(frame: BufferedMessage, what: string): void {
     const sentence = `a message of type ${shown(frame.type)} ${what}`
     this.flaw ??= new WireViolation(sentence, bytesOf(frame))
+  }
+
+  private notNow(frame: BufferedMessage): WireViolation {
+    const what = `a message of type ${shown(frame.type)} has no place here`
+    return new WireViolation(what, bytesOf(frame), this.head && UNANSWERED[this.head])
   }
 
   private holdBytes({ start, end }: BufferedMessage, overhead: number): void {
@@ -403,9 +424,4 @@ function copyResult(copy: OpenCopy | undefined) {
   const type: DeclaredType = { kind: 'pg', oid: 0, modifier: -1, ...format }
   const columns = Array.from({ length: copy.columns }, () => ({ name: '', type }))
   return { columns, rows: copy.rows ?? [] }
-}
-
-function notNow(frame: BufferedMessage): WireViolation {
-  const what = `a message of type ${shown(frame.type)} has no place here`
-  return new WireViolation(what, bytesOf(frame))
 }

@@ -218,11 +218,12 @@ export class WireConnection {
     const { exchange } = this
     if (!exchange) return
     this.exchange = undefined
-    const { outcomes, status } = exchange.answers
+    const { outcomes, status, isBroken } = exchange.answers
+    const isSurplus = isBroken && last?.kind === 'violation'
     const notices = exchange.notices.length > 0 ? { notices: exchange.notices } : {}
     exchange.settle(
       last
-        ? { outcomes: [...outcomes, last], status: undefined, ...notices }
+        ? { outcomes: isSurplus ? outcomes : [...outcomes, last], status: undefined, ...notices }
         : { outcomes, status, ...notices },
     )
   }
