@@ -130,13 +130,16 @@ class Reader {
     const transaction = this.open.get(session)
     if (!transaction) return
     if (outcome.kind === 'error') {
-      this.end(session, { kind: 'refused', stepIndex, failure: outcome })
+      // A client acts on the first error of its transaction.
+      this.end(session, { kind: 'refused', stepIndex, failure: outcome, ...transaction.failed })
       return
     }
     const tag = outcome.kind === 'done' ? outcome.tag : undefined
-    if (transaction.failed && status === 'I' && tag === 'COMMIT') {
-      this.hollow.push({ stepIndex, because: transaction.failed.failure, tag })
-    }
+    const because = transaction.failed?.failure
+    // Without a status, only an error of DuckDB is known to abort a transaction. The server may have errors of its own.
+    const isGuess = this.isStatusUntold && /^(?:internal|other)$/.test(because?.errorClass ?? '')
+    if (because && !isGuess && status === 'I' && tag === 'COMMIT')
+      this.hollow.push({ stepIndex, because, tag })
     this.acknowledged(session, stepIndex, warning)
   }
 

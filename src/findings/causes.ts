@@ -1,6 +1,5 @@
-import { OUTAGE_ORACLE } from '../judge/outage.js'
 import { type Plan, statementsOf } from '../model/plan.js'
-import type { MismatchKind } from '../model/verdict.js'
+import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
 import { featuresOfCase, tellingIn, withoutTypes } from './identity/case-features.js'
 import {

@@ -1,7 +1,7 @@
-import { CLOSES_ALL, OUTAGE_ORACLE } from '../judge/outage.js'
+import { CLOSES_ALL } from '../judge/outage.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
-import type { MismatchKind } from '../model/verdict.js'
+import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import { splitStatements } from '../sql/split.js'
 import { CONNECTION_FAULTS } from './attribution/connection-faults.js'
 import { UNSENT } from './attribution/votes.js'
@@ -56,7 +56,11 @@ export function alwaysOf(key: DifferenceKey): Look {
   return constantFault(key)
     ?.replace(/ n$/, '')
     .replace(/ oid 1009$/, ' oid 25')
+    .replace(BEFORE_DUCKDB_ERROR, '')
 }
+
+/** A server may put other words before the same error of DuckDB on each of its paths. */
+const BEFORE_DUCKDB_ERROR = /(?<=an error: )[a-z ]+: (?=[\w ]+ Error: )/
 
 export function silenceOf({ kind, oracle }: DifferenceKey): Look {
   return isUnanswered({ mismatch: kind }) && oracle !== OUTAGE_ORACLE && `no answer: ${kind}`

@@ -10,8 +10,6 @@ interface Request extends Pick<StepRecord, 'session' | 'invokedNs' | 'completedN
   readonly outcome: Outcome | undefined
 }
 
-export const OUTAGE_ORACLE = 'no-outage'
-
 const ENDS = 'the server ends under concurrent clients'
 export const CLOSES_ALL = 'the server closes every connection under concurrent clients'
 const FREEZES = 'the server stops answering anybody under concurrent clients'

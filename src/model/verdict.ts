@@ -122,3 +122,6 @@ export function verdictOf(
   if (!first) return agree(ignored)
   return { ...first, ignored, ...(others.length > 0 && { others }) }
 }
+
+/** The oracle whose mismatches are about the whole server. */
+export const OUTAGE_ORACLE = 'no-outage'

@@ -1,5 +1,5 @@
-import { isOutage } from '../judge/outage.js'
 import { aroundChange, clip } from '../model/clip.js'
+import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { pgTypeOf } from '../types/sql-types.js'
 import { isUnreadable } from '../values/compare/value-difference.js'
@@ -16,7 +16,7 @@ const NAMES_MAX = 4
 const TYPES_LENGTH_MAX = 45
 
 /** These judge a promise and compare no answers, so their summary says what a client suffers. */
-const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation']
+const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
 
 /** What a headline is made from: the mismatch of the smallest case, its steps, and the other ways in which it showed. */
 export interface Headlined {
@@ -36,8 +36,7 @@ export interface Headlined {
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
 export function headlineOf(finding: Headlined): string {
   const { mismatch, oracle = '' } = finding
-  const ofKind =
-    HAVE_OWN_WORDS.includes(oracle) || isOutage(mismatch) ? undefined : WORDS[mismatch.mismatch]
+  const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
   const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
@@ -119,7 +118,7 @@ const WORDS: Readonly<Record<string, Words>> = {
       ? withDelivery(stepOf(finding))
       : atStatement(finding)
     const [type, how] = sighting?.shows.split(': ') ?? []
-    if (type === undefined || how === undefined) return `a wrong value: ${summary}`
+    if (type === undefined || how === undefined) return `a wrong value: ${summary}${where}`
     // Other types say how far it reaches where they are wrong in the same way.
     const alike = shows.filter((one) =>
       isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`),
@@ -225,10 +224,12 @@ const WORDS: Readonly<Record<string, Words>> = {
 /** What the subject says always, and what would have been right each time. */
 function changesOf({ sighting, shows = [] }: Headlined): readonly [string, readonly string[]] {
   const pairs = [sighting?.shows ?? '', ...shows].map((one) => one.split(' became '))
-  const said = pairs[0]?.[1]
-  if (said === undefined) return ['', []]
-  const type = pgTypeOf(Number(/^oid (\d+)$/.exec(said)?.[1]))
-  const name = type ? `${type.kind}${type.isArray ? '[]' : ''}` : withoutNumbers(said)
+  if (pairs[0]?.[1] === undefined) return ['', []]
+  const names = pairs.flatMap(([, said]) => {
+    const type = pgTypeOf(Number(/^oid (\d+)$/.exec(said ?? '')?.[1]))
+    return type ? `${type.kind}${type.isArray ? '[]' : ''}` : []
+  })
+  const name = [...new Set(names)].join(' or ') || withoutNumbers(pairs[0][1])
   return [name, [...new Set(pairs.map(([right = '']) => right))]]
 }
 

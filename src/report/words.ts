@@ -1,8 +1,8 @@
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
-import { isOutage } from '../judge/outage.js'
 import { clip } from '../model/clip.js'
 import { gravityOf } from '../model/gravity.js'
 import { shellWord } from '../model/shell-word.js'
+import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { wordTable } from '../model/word-table.js'
 import { duckdbVersionIn } from '../targets/duckdb/version.js'
 import type { CaseTables } from './case-tables.js'
@@ -109,8 +109,8 @@ export function placeOf(
 }
 
 /** Example: `step 4 of 4, session a`, as far as that is known. */
-export function stepText({ mismatch, steps }: FindingSummary): string {
-  if (isOutage(mismatch)) return 'while its clients ran'
+export function stepText({ oracle, mismatch, steps }: FindingSummary): string {
+  if (oracle === OUTAGE_ORACLE) return 'while its clients ran'
   if (mismatch.stepIndex === undefined) return 'the end, in the state that is left'
   const of = steps.length > 0 ? ` of ${steps.length}` : ''
   const session = steps[mismatch.stepIndex]?.session

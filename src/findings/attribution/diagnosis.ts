@@ -4,11 +4,12 @@ import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../..
 import { type Statement, statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
+import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
 import { differencesIn } from '../differences.js'
-import { isOfReporting } from '../identity/difference-key.js'
+import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { connectionFaultOf, nothingIn, valuesOf } from './connection-faults.js'
 
@@ -33,6 +34,7 @@ export async function diagnosisOf(
   const { reference, subject, profile } = sides
   const { evidence } = found.trial
   if (isAbsent(reference.facts) || evidence.concurrent) return undefined
+  if (isTakenForKeyword(evidence)) return 'a keyword inside a statement is taken for its command'
   const fault =
     evidence.plan.steps.length > 1 ? await connectionFaultOf(sides, settings) : undefined
   const ofConnection: readonly Hypothesis[] = fault
@@ -54,6 +56,21 @@ export async function diagnosisOf(
   }
   return undefined
 }
+
+/** A server that searches the text for `begin` finds it in DuckLake's column `begin_snapshot`, and says so in the command tag. */
+function isTakenForKeyword({ plan, subject }: Evidence): boolean {
+  return plan.steps.some((step, at) => {
+    const answer = subject.records[at]?.outcomes[0]
+    if (step.kind !== 'statement' || answer?.kind !== 'done') return false
+    const [{ sql }, { tag = '' }] = [step.statement, answer]
+    const isCommand = splitStatements(sql).some(({ text }) =>
+      OF_TRANSACTION.test(statementKind(text)),
+    )
+    return !isCommand && OF_TRANSACTION.test(tag) && sql.toUpperCase().includes(tag)
+  })
+}
+
+const OF_TRANSACTION = /^(?:BEGIN|COMMIT|ROLLBACK)$/
 
 export const COMMITS_AT_END = 'a transaction that is open when its client disconnects is committed'
 
@@ -164,7 +181,7 @@ function opensTransaction(subject: History, at: number): boolean {
 /** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports. */
 function isAsSubject(
   { records, state }: History,
-  { trial: { evidence }, oracle, mismatch: { mismatch, stepIndex = -1 } }: FoundMismatch,
+  { trial: { evidence }, oracle, mismatch: { mismatch, summary, stepIndex = -1 } }: FoundMismatch,
   { profile }: Sides,
 ): boolean {
   const [answer, own] = [records[stepIndex], evidence.subject.records[stepIndex]]
@@ -189,7 +206,11 @@ function isAsSubject(
   // A server that closes the connection at every error does so at the one that the fault has caused, too.
   const isAsError =
     mismatch === 'crash' && errorIn(evidence.reference.records[stepIndex]) === undefined
-  const isAlike = all.every(({ key }) => (isAsError || key.kind !== mismatch) && isOfReporting(key))
+  // One that sends wrong SQLSTATEs does so for that error, too.
+  const isOther = ({ kind, fault }: DifferenceKey) =>
+    kind !== mismatch ||
+    (kind === 'error-class' && fault !== undefined && !summary.includes('SQLSTATE'))
+  const isAlike = all.every(({ key }) => (isAsError || isOther(key)) && isOfReporting(key))
   return isAlike && (isAsError || blockedAt === undefined) && verdict.kind !== 'inconclusive'
 }
 

@@ -72,7 +72,8 @@ export function wayOf(
   const { how } = differencePattern(evidence, mismatch, types)
   // A nested value is lost or unreadable where one of its parts is, whichever that is.
   const lost = isUnreadable(how) ? 'unreadable' : how.replace(/^.* became NULL$/, 'NULL')
-  return [mismatch.mismatch, withUnreadAsRows(lost), ...errorsAt(evidence, mismatch)].join('\n')
+  const way = mismatch.mismatch === 'hang' ? lost.replace(' done ', ' rows ') : lost
+  return [mismatch.mismatch, withUnreadAsRows(way), ...errorsAt(evidence, mismatch)].join('\n')
 }
 
 const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }
@@ -108,9 +109,14 @@ function simplestPlans(
   const queries = literalQueries(trial.evidence, mismatch, types)
   const ways = sent.delivery === 'simple' ? [sent] : [PLAINLY, sent]
   const literals = ways.flatMap((way) => queries.map((sql) => alone({ ...way, sql })))
-  // What is never answered is not reduced any further, and an endpoint may have no extended protocol at all.
-  if (isUnanswered(mismatch) && sent.delivery !== 'simple' && sent.delivery !== 'copy')
-    literals.unshift(alone({ sql: 'SELECT 1', params: [], delivery: 'extended' }))
+  // What is never answered is not reduced any further. An endpoint may have no extended protocol at all, or ignore a Flush.
+  if (isUnanswered(mismatch) && sent.delivery !== 'simple' && sent.delivery !== 'copy') {
+    const one: Statement = { sql: 'SELECT 1', params: [], delivery: 'extended' }
+    const { messages } = sent.wire ?? {}
+    if (mismatch.mismatch === 'hang' && messages?.includes('H'))
+      literals.unshift(alone({ ...one, wire: { messages } }))
+    literals.unshift(alone(one))
+  }
   if (statementKind(step.statement.sql) !== 'SELECT') return literals
   if (mismatch.mismatch === 'value') return literals
   const plain = PLAIN_QUERIES.map((sql): Statement => ({ ...sent, sql }))

@@ -1,5 +1,6 @@
 import { comparableRows } from '../../judge/rows/cells.js'
 import { isUndescribed } from '../../judge/rows/compare-rows.js'
+import { mostAlike, PARTNERS_MAX } from '../../judge/rows/differing-cells.js'
 import { diffRows } from '../../judge/rows/row-diff.js'
 import { inSentFormats } from '../../judge/rows/sent-formats.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
@@ -7,8 +8,6 @@ import type { Profile } from '../../model/profile.js'
 import { parseDuckType } from '../../types/duck-type.js'
 import { valueDifferenceOf } from '../../values/compare/value-difference.js'
 import { differencePatternText } from '../identity/difference-pattern.js'
-
-const PARTNERS_MAX = 200
 
 /**
  * Both results as canonical text. Cells of the subject that differ in the known way are replaced by the reference's;
@@ -64,8 +63,8 @@ function mendedRows(
 }
 
 /**
- * The subject's row that corresponds to a row of the reference: preferably one that differs only in the known way,
- * otherwise the one at the same position.
+ * The subject's row that corresponds to a row of the reference: one that differs only in the known way, or else the
+ * most similar one. Cells that are copied into the wrong row would show as a wrong value that nobody has sent.
  */
 function partnerOf(
   ours: Row,
@@ -76,7 +75,8 @@ function partnerOf(
     ours.every((cell, at) => cell === (theirs[at] ?? null) || isKnown(ours, theirs, at))
   const free = beside && left.has(beside) ? beside : undefined
   if (free && isAllKnown(free)) return free
-  return [...left].slice(0, PARTNERS_MAX).find(isAllKnown) ?? free
+  const others = [...left].slice(0, PARTNERS_MAX)
+  return others.find(isAllKnown) ?? mostAlike(ours, free ? [free, ...others] : others)
 }
 
 function mannerAt(ours: Row, theirs: Row, column: Column | undefined, at: number): string {

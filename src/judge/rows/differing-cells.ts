@@ -4,7 +4,7 @@ import { comparableRows } from './cells.js'
 import { diffRows } from './row-diff.js'
 import { inSentFormats } from './sent-formats.js'
 
-const PARTNERS_MAX = 200
+export const PARTNERS_MAX = 200
 
 /** The cells in which the first row that only the reference has differs from the subject's most similar one. */
 export function differingCells(
@@ -29,7 +29,7 @@ function firstCells(reference: Rows, subject: Rows, types: Profile['types']) {
   return row && partner ? cellsOf(reference, row, partner) : []
 }
 
-function mostAlike(row: Row, others: readonly Row[]): Row | undefined {
+export function mostAlike(row: Row, others: readonly Row[]): Row | undefined {
   const likeness = (other: Row) => row.filter((cell, at) => cell === other[at]).length
   let best: { readonly other: Row; readonly count: number } | undefined
   for (const other of others) {

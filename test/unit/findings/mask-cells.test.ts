@@ -18,3 +18,18 @@ test.each<[string, Column, string]>([
   const [, left] = maskCells(reference, subject, { shows, types: lab.types })
   expect(left.columns).toEqual([{ ...column, name }])
 })
+
+test('rows that come in another order and have a second fault keep their own cells', () => {
+  const columns = ['INTEGER', 'DATE', 'VARCHAR'].map(
+    (name): Column => ({ name, type: { kind: 'duckdb', name } }),
+  )
+  const result = (...rows: Rows['rows']): Rows => ({ kind: 'rows', columns, rows })
+  const reference = result(['1', '2000-01-01', 'a'], ['2', '2000-01-02', 'a'])
+  const subject = result(['2', null, 'b'], ['1', null, 'b'])
+  const shows = 'DATE: a value became NULL'
+  const [, left] = maskCells(reference, subject, { shows, types: lab.types })
+  expect(left.rows).toEqual([
+    ['2', '2000-01-02', 'b'],
+    ['1', '2000-01-01', 'b'],
+  ])
+})

@@ -632,3 +632,13 @@ BEGIN; ${insert} ${insert} COMMIT;`
   const subject = { ...evidence.subject, records }
   expect(commitProtocol.judge({ ...evidence, subject }, duckdb).kind).toBe('agree')
 })
+
+test('a server that finds BEGIN and COMMIT inside of names has one fault', async () => {
+  const text = 'CREATE TABLE t (begin_snapshot INTEGER); CREATE TABLE u (commit_message VARCHAR);'
+  const { causes, diagnoses } = await lookedInto(text, (sql, outcome) => {
+    const [tag] = /BEGIN|COMMIT/.exec(sql.toUpperCase()) ?? []
+    return tag && outcome.kind === 'done' ? { ...outcome, tag } : undefined
+  })
+  expect(diagnoses).toEqual(Array(2).fill('a keyword inside a statement is taken for its command'))
+  expect(causes).toBe(1)
+})

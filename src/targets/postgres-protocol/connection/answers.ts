@@ -107,7 +107,8 @@ export class Answers {
     if (frame.type === DATA_ROW) return this.takeRow(frame)
     const message = readMessage(frame)
     if (message.hasBrokenText) this.flawed(frame, 'has text that is not UTF-8')
-    if (this.hasFailed && message.kind !== 'ready') throw this.notNow(frame)
+    const isOver = this.hasFailed || (this.isBroken && this.head === 'sync')
+    if (isOver && message.kind !== 'ready') throw this.notNow(frame)
     return this.takeMessage(message, frame) ?? this.takeHeld(0)
   }
 
@@ -281,14 +282,13 @@ export class Answers {
   }
 
   private failed({ sqlstate, message }: ErrorOrNotice): Buffer | undefined {
-    if (!this.isBroken || this.head !== 'sync')
-      this.push({
-        kind: 'error',
-        errorClass: classOfPgError(sqlstate || undefined, message),
-        sqlstate: sqlstate || undefined,
-        message,
-        ...(!sqlstate && { lacksSqlstate: true as const }),
-      })
+    this.push({
+      kind: 'error',
+      errorClass: classOfPgError(sqlstate || undefined, message),
+      sqlstate: sqlstate || undefined,
+      message,
+      ...(!sqlstate && { lacksSqlstate: true as const }),
+    })
     this.hasFailed = true
     if (this.head === 'query') this.owed[0] = { kind: 'sync' }
     const next = this.owed.findIndex(({ kind }) => kind === 'sync')

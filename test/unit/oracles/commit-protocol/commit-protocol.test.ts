@@ -280,3 +280,34 @@ test('where nobody commits a snapshot or reads the newest, there is nothing to j
   expect(applies([['a', LATEST, newest(0), 'I']])).toBe(true)
   expect(applies(RACE)).toBe(true)
 })
+
+test('the error of a lost race is the first one, and not that of the COMMIT after it', () => {
+  const lost = (first: Outcome) =>
+    judge([
+      ['a', BEGIN],
+      ['b', BEGIN],
+      ['a', batch(1)],
+      ['a', 'COMMIT'],
+      ['b', batch(1), first, 'E'],
+      ['b', 'COMMIT', refused('25P02', 'aborted')],
+    ])
+  expect(lost(refused())).toBe('agree')
+  expect(lost(refused('23505', 'no'))).toMatch(/^error-class at 4: /)
+})
+
+test.each([
+  ['internal', /^agree/],
+  ['conversion', /^tag at 2/],
+] as const)(
+  'without a status, a COMMIT after an error of class %s gives %s',
+  (errorClass, verdict) => {
+    const failed = { kind: 'error', errorClass, message: 'no' } as const
+    expect(
+      judge([
+        ['a', BEGIN, DONE, 'I'],
+        ['a', 'COPY t FROM STDIN', failed, 'I'],
+        ['a', 'COMMIT', COMMITTED, 'I'],
+      ]),
+    ).toMatch(verdict)
+  },
+)
