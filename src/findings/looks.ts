@@ -51,7 +51,7 @@ export const STORES_WRONG = 'stores wrong rows or definitions'
 /** Errors that depend on what is stored. A parser or a missing feature does not. */
 const OF_STORED = /error (?:binder|catalog|conversion) /
 
-/** What the endpoint always does, whatever would be right. Some count rows in a tag where others do not, and a list of what it takes for text is text[]. */
+/** What the endpoint always does, whatever would be right. The row count of a tag is ignored, and text[] counts as text. */
 export function alwaysOf(key: DifferenceKey): Look {
   return constantFault(key)
     ?.replace(/ n$/, '')
@@ -196,7 +196,7 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   status: ({ change }) => change?.startsWith('an error ') && change,
 }
 
-/** Of a NULL or a text nobody can tell in which format it has come. */
+/** A NULL or a string has the same bytes in both formats, so one wrong description shows in two ways. */
 const DESCRIBED_AS_BINARY = /^results (?:are described as|come in) binary.*/
 
 const MISCOUNTED =

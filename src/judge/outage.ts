@@ -3,6 +3,7 @@ import { clipLine } from '../model/clip.js'
 import type { StepRecord } from '../model/history.js'
 import type { Outcome } from '../model/outcome.js'
 import type { Mismatch } from '../model/verdict.js'
+import { latestOf } from './waits.js'
 
 /** A statement, or an attempt to connect, which has no `sql`. */
 interface Request extends Pick<StepRecord, 'session' | 'invokedNs' | 'completedNs'> {
@@ -34,14 +35,12 @@ export function outageIn(
   const invalidated = invalidationIn(all)
   const isMeant = events.some((event) => event.kind === 'fault' && event.action !== 'cut')
   if (invalidated || isMeant) return invalidated
-  const answers = [...all, ...steps.map((step) => ({ ...step, outcome: step.outcomes.at(-1) }))]
-    .filter(isAnswered)
-    .sort((one, other) => Number(one.completedNs - other.completedNs))
-  // A node of a cluster may have been down before the case. A lost connection shows that it was not.
-  const alive = nodeCount > 1 ? all.find(isUnanswered) : answers[0]
-  const down = alive && all.find((one) => isDown(one) && one.completedNs > alive.completedNs)
+  const ofSteps = steps.map((step) => ({ ...step, outcome: step.outcomes.at(-1) }))
+  const lastNs = latestOf([...all, ...ofSteps].filter(isAnswered).map((one) => one.completedNs))
+  // A full server keeps its sessions and answers again. A node of a cluster may have been down before the case.
+  const sinceNs = all.find(isUnanswered)?.completedNs ?? (nodeCount === 1 && lastNs)
+  const down = sinceNs && all.find((one) => isDown(one) && one.completedNs > sinceNs)
   if (down) return outage('crash', ENDS, down, all)
-  const lastNs = answers.at(-1)?.completedNs ?? 0n
   const silent = all.filter((one) => one.completedNs > lastNs)
   const login = silent.find((one) => isLogin(one) && one.invokedNs > lastNs)
   if (!login || !silent.some(isUnanswered)) return undefined

@@ -1,7 +1,7 @@
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
-import { type Statement, statement } from '../../model/statement.js'
+import { type Parameter, statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
@@ -87,8 +87,6 @@ function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
     })
     .slice(-TRIED_MAX)
 }
-
-type Parameter = Statement['params'][number]
 
 async function ofParameters(
   plan: Plan,

@@ -28,8 +28,8 @@ export async function concludeRun(
         : `it showed in ${runs.seen} of ${runs.of} runs, which may be chance`
     return { kind: 'doubtful', because: `${mismatch.summary}; ${doubt}` }
   }
-  // Somebody may have ended or paused a server that has come back. Nobody causes an internal error.
-  const isOpen = isOutage(mismatch) && !mismatch.summary.startsWith(INVALIDATES)
+  // An outage that does not recur may have been a restart by an operator. An internal error is always the server's fault.
+  const isOpen = runs.of > 1 && isOutage(mismatch) && !mismatch.summary.startsWith(INVALIDATES)
   const counted = isOpen && runs.seen === 1 ? { ...runs, seen: 0, of: runs.of - 1 } : runs
   return findingOf(storyOf(found, concurrent), { sides, from, plan, runs: counted })
 }

@@ -35,7 +35,8 @@ function eventsOf(words: string): readonly ClientEvent[] {
 
 test.each([
   ['done lost absent', 1, 'ends'],
-  ['done absent done', 1, 'ends'],
+  ['done absent', 1, 'ends'],
+  ['done lost absent done', 1, 'ends'],
   ['done lost recovers done', 1, 'ends'],
   ['done lost absent done', 3, 'ends'],
   ['done lost closed', 1, 'closes every connection'],
@@ -47,6 +48,8 @@ test.each([
 
 test.each([
   ['done lost', 1],
+  ['done absent done', 1],
+  ['done recovers done', 1],
   ['done lost full', 1],
   ['done closed mute', 1],
   ['done late mute done', 1],

@@ -92,7 +92,7 @@ export class Answers {
     return this.owed.length === 0
   }
 
-  /** Whether the last answer has broken the protocol. Surplus messages after it are no outcomes: they may come with it, or later. */
+  /** Whether the last answer has broken the protocol. Extra messages after it are dropped, so that timing does not change the reply. */
   get isBroken(): boolean {
     return this.outcomes.at(-1)?.kind === 'violation'
   }
