@@ -10,7 +10,7 @@ import { stepText } from '../findings/steps-shown.js'
 import { unanswered } from '../findings/unanswered.js'
 import { planOf } from '../generate/sample.js'
 import { caseSeed } from '../generate/seed.js'
-import { outageIn } from '../judge/outage.js'
+import { hasNodeFault, outageIn } from '../judge/outage.js'
 import type { ClientGroup } from '../model/client.js'
 import { TargetLost } from '../model/errors.js'
 import type { CaseId, Plan } from '../model/plan.js'
@@ -149,11 +149,13 @@ class Campaign {
   /** The forms of the statements that were reported as mistakes of a workload. */
   private readonly mistakes = new Set<string>()
   private current: CaseId = { workload: '', seed: '', index: 0 }
+  /** The latest case that has made a node fail. */
+  private faulted: CaseId | undefined
   private canarySent = false
   private cut: CutShort | undefined
 
   constructor(
-    private readonly sides: Sides,
+    private readonly sides: Sides & { readonly subject: PatientTarget },
     private readonly options: CampaignSettings & { readonly stop: AbortSignal },
     private readonly emit: (event: EventBody) => void,
   ) {
@@ -171,6 +173,7 @@ class Campaign {
     const waits = new WaitRecorder(emit, sides.subject.facts.name)
     const onClients = (group: ClientGroup) => {
       waits.record(this.current, group)
+      if (hasNodeFault(group.events)) this.faulted = this.current
       // The case of a frozen server may not end before the run does.
       const oracle = oracles.find(({ name }) => name === OUTAGE_ORACLE)
       const mismatch = outageIn(group.events, sides.subject.facts.nodes.length)
@@ -199,7 +202,15 @@ class Campaign {
     } finally {
       await this.findings.end(this.cut)
     }
+    const frozen = end === TIME_IS_UP && this.frozen
+    if (frozen) return this.endOf(frozen)
     return end ?? { kind: 'budget', reason: 'every case was run' }
+  }
+
+  /** A subject that freezes late reaches no time limit before the run ends. It does not answer the cleanup either. */
+  private get frozen(): TargetLost | undefined {
+    const isMeant = this.faulted === this.current
+    return this.options.end?.aborted && !isMeant ? this.sides.subject.frozen : undefined
   }
 
   private async work(): Promise<CampaignEnd | undefined> {

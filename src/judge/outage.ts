@@ -33,8 +33,7 @@ export function outageIn(
 ): Mismatch | undefined {
   const all = requestsIn(events)
   const invalidated = invalidationIn(all)
-  const isMeant = events.some((event) => event.kind === 'fault' && event.action !== 'cut')
-  if (invalidated || isMeant) return invalidated
+  if (invalidated || hasNodeFault(events)) return invalidated
   const ofSteps = steps.map((step) => ({ ...step, outcome: step.outcomes.at(-1) }))
   const lastNs = latestOf([...all, ...ofSteps].filter(isAnswered).map((one) => one.completedNs))
   // A full server keeps its sessions and answers again. A node of a cluster may have been down before the case.
@@ -48,6 +47,10 @@ export function outageIn(
   return silent.some(({ outcome }) => outcome?.kind === 'unknown' && outcome.reason === 'timeout')
     ? outage('hang', FREEZES, login, all)
     : outage('crash', CLOSES_ALL, login, all)
+}
+
+export function hasNodeFault(events: readonly ClientEvent[]): boolean {
+  return events.some((event) => event.kind === 'fault' && event.action !== 'cut')
 }
 
 /** Whether a mismatch is about the whole server, and not about the answer to one statement. */

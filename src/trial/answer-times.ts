@@ -1,4 +1,6 @@
-import type { Session } from '../model/target.js'
+import { isSuccess, type Reply } from '../model/outcome.js'
+import type { Statement } from '../model/statement.js'
+import type { Limits, Session } from '../model/target.js'
 
 /**
  * Once a target has left a statement without an answer, a statement may take this many times as long as its slowest answer so far,
@@ -10,6 +12,9 @@ export const ANSWER_MS_MIN = 2_000
 /** For a text that was not answered before: what is left to see is only whether it is answered now. */
 const AGAIN_MS = 1_000
 
+/** A shorter silence may be one slow statement on a server that does one thing at a time. */
+const LONG_SILENCE_MS = 10_000
+
 /**
  * Watches how long a target takes to answer. The first statement without an answer costs its whole time limit; later ones get a
  * shorter one, because a server that hangs once may do so in every case.
@@ -18,27 +23,45 @@ export class AnswerTimes {
   private slowestMs = 0
   /** The texts that were not answered. */
   private readonly silent = new Set<string>()
+  /** Since the last answer: when the first request began, and when the latest one ended. */
+  private unanswered: { readonly fromMs: number; readonly toMs: number } | undefined
+  private answeredMs = Number.NEGATIVE_INFINITY
 
   constructor(private readonly nowMs: () => number) {}
 
-  watch({ send, ...session }: Session): Session {
-    return {
-      ...session,
-      send: async (statement, limits) => {
-        const startedMs = this.nowMs()
-        const timeoutMs = this.limit(statement.sql, limits.timeoutMs)
-        const reply = await send(statement, { ...limits, timeoutMs })
-        const isHung = reply.outcomes.some(
-          (outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout',
-        )
-        if (isHung && !limits.signal?.aborted) this.silent.add(statement.sql)
-        // The wait for the rest of a truncated message must not raise later time limits.
-        const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
-        if (!isHung && !isBroken)
-          this.slowestMs = Math.max(this.slowestMs, this.nowMs() - startedMs)
-        return reply
-      },
+  /** How long the target has answered nobody, if that is much longer than any answer took. */
+  get longSilenceMs(): number | undefined {
+    const { fromMs = 0, toMs = 0 } = this.unanswered ?? {}
+    const ms = toMs - fromMs
+    return ms > Math.max(LONG_SILENCE_MS, this.slowestMs * SLOWER_MAX) ? ms : undefined
+  }
+
+  /** Waits for a request. Without `isAnswered`, its result does not show whether the target has answered. */
+  async asked<T>(request: Promise<T>, isAnswered?: (result: T) => boolean): Promise<T> {
+    const startedMs = this.nowMs()
+    const result = await request.finally(() => {
+      const firstMs = Math.min(startedMs, this.unanswered?.fromMs ?? startedMs)
+      this.unanswered = { fromMs: Math.max(firstMs, this.answeredMs), toMs: this.nowMs() }
+    })
+    if (isAnswered?.(result)) {
+      this.unanswered = undefined
+      this.answeredMs = this.nowMs()
     }
+    return result
+  }
+
+  async send(session: Session, statement: Statement, limits: Limits): Promise<Reply> {
+    const startedMs = this.nowMs()
+    const timeoutMs = this.limit(statement.sql, limits.timeoutMs)
+    const reply = await this.asked(session.send(statement, { ...limits, timeoutMs }), isAnswer)
+    const isHung = reply.outcomes.some(
+      (outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout',
+    )
+    if (isHung && !limits.signal?.aborted) this.silent.add(statement.sql)
+    // The wait for the rest of a truncated message must not raise later time limits.
+    const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
+    if (!isHung && !isBroken) this.slowestMs = Math.max(this.slowestMs, this.nowMs() - startedMs)
+    return reply
   }
 
   private limit(sql: string, timeoutMs: number): number {
@@ -46,4 +69,9 @@ export class AnswerTimes {
     if (this.silent.has(sql)) return Math.min(timeoutMs, AGAIN_MS)
     return Math.min(timeoutMs, Math.max(ANSWER_MS_MIN, this.slowestMs * SLOWER_MAX))
   }
+}
+
+/** A statement that stops at a cancel request has a status, too. */
+export function isAnswer({ outcomes, status }: Reply): boolean {
+  return status !== undefined || outcomes.some(isSuccess)
 }

@@ -1,6 +1,6 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
-import type { Scope, Target } from '../model/target.js'
-import { AnswerTimes } from './answer-times.js'
+import type { Scope, Session, Target } from '../model/target.js'
+import { AnswerTimes, isAnswer } from './answer-times.js'
 
 /** Milliseconds that a target may be unreachable before it counts as lost. A supervisor needs a few seconds. */
 export const AWAY_MS_MAX = 30_000
@@ -53,6 +53,14 @@ export class PatientTarget implements Target {
     return this.target.writersWait
   }
 
+  /** Set if the target has been asked in vain for so long that it is frozen rather than slow. */
+  get frozen(): TargetLost | undefined {
+    const ms = this.times.longSilenceMs
+    if (ms === undefined) return undefined
+    const reason = `it answered nothing in the last ${Math.round(ms / 1000)} s of the run`
+    return new TargetLost(this.facts.name, reason)
+  }
+
   async reset(scope: Scope): Promise<void> {
     if (this.gone) throw this.gone
     const { nowMs, pause, signal, onAway, onGone, restart, awayMsMax = AWAY_MS_MAX } = this.patience
@@ -60,7 +68,7 @@ export class PatientTarget implements Target {
     const startedMs = nowMs()
     for (let isFirst = true; ; isFirst = false) {
       try {
-        await this.target.reset(scope)
+        await this.times.asked(this.target.reset(scope), () => true)
         if (this.isSuspect && isFirst && !restart) this.survived += 1
         this.isSuspect = false
         return
@@ -81,20 +89,24 @@ export class PatientTarget implements Target {
   }
 
   async open(...where: Parameters<Target['open']>) {
-    const session = await this.target.open(...where)
-    return this.times.watch({
-      shell: session.shell,
-      node: session.node,
-      send: (statement, limits) => session.send(statement, limits),
-      cancel: () => session.cancel(),
-      cut: () => session.cut?.(),
-      close: () => session.close(),
-    })
+    const session = await this.times.asked(this.target.open(...where))
+    return withSend(session, (statement, limits) => this.times.send(session, statement, limits))
   }
 
-  /** Undefined where the target has no such attempts. */
+  /** Undefined where the target has no such attempts. Their sessions measure waits, so they keep the whole time limit. */
   get attempt(): Target['attempt'] {
-    return this.target.attempt?.bind(this.target)
+    const attempt = this.target.attempt?.bind(this.target)
+    if (!attempt) return undefined
+    return async (...where) => {
+      const made = await this.times.asked(
+        attempt(...where),
+        (one) => one.kind === 'open' || one.outcome.kind === 'error',
+      )
+      if (made.kind !== 'open') return made
+      const send: Session['send'] = (...sent) =>
+        this.times.asked(made.session.send(...sent), isAnswer)
+      return { ...made, session: withSend(made.session, send) }
+    }
   }
 
   get usage(): Target['usage'] {
@@ -110,14 +122,25 @@ export class PatientTarget implements Target {
   }
 
   state(scope: Scope) {
-    return this.target.state(scope)
+    return this.times.asked(this.target.state(scope))
   }
 
   clean(scope: Scope) {
-    return this.target.clean(scope)
+    return this.times.asked(this.target.clean(scope))
   }
 
   close() {
     return this.target.close()
+  }
+}
+
+function withSend(session: Session, send: Session['send']): Session {
+  return {
+    shell: session.shell,
+    node: session.node,
+    send,
+    cancel: () => session.cancel(),
+    cut: () => session.cut?.(),
+    close: () => session.close(),
   }
 }

@@ -19,7 +19,7 @@ test('a server that ends in a storm and stays away is a finding, beside what was
     expect(stdout).toMatch(/^1 finding .* crash · the server ends under concurrent clients\n/s)
     const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
     expect(page).toMatch(/attach-storm #0: 6 sessions in /)
-    expect(stdout).toMatch(/it stopped to answer anybody: .*(?:refused|closed|RESET)/)
+    expect(stdout).toMatch(/it stopped answering anybody: .*(?:refused|closed|RESET)/)
     expect(groups().length).toBeGreaterThan(1)
   } finally {
     await lab.close()

@@ -55,7 +55,7 @@ export class WaitRecorder {
   private tellSilence(where: string, waits: readonly ClientWait[]): boolean {
     const because = lastWordsOf(waits)
     if (because === undefined) return false
-    if (this.silentIn !== where) this.tell(`in ${where} it stopped to answer anybody: ${because}`)
+    if (this.silentIn !== where) this.tell(`in ${where} it stopped answering anybody: ${because}`)
     this.silentIn = where
     return true
   }

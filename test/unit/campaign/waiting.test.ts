@@ -25,13 +25,13 @@ async function told(
   workloads = [asking('numbers', 'SELECT 7;'), asking('texts', "SELECT 'x';")],
 ): Promise<readonly string[]> {
   const subject = lyingTarget(two.honest, (sql, outcome) => {
-    if (sql.includes('slow')) now += 700_000
+    now += sql.includes('slow') ? 700_000 : 1_000
     if (outcome.kind !== 'rows') return undefined
     if (sql.startsWith('INSERT')) return { ...outcome, rows: [] }
     if (sql.includes('7')) return { ...outcome, rows: [['6']] }
     return sql.includes("'x'") ? { ...outcome, rows: [['xx']] } : undefined
   })
-  // Each look at the clock is a second. An investigation runs the perturbed reference, which takes a hundred.
+  // A statement takes a second. An investigation runs the perturbed reference, which takes a hundred.
   let now = 0
   const events: EventBody[] = []
   await runCampaign(
@@ -48,10 +48,7 @@ async function told(
       oracles: ORACLES.filter(({ name }) => name === 'differential'),
       confirm: 1,
       reduceBudgetMs: 0,
-      nowMs: () => {
-        now += 1_000
-        return now
-      },
+      nowMs: () => now,
       signal: new AbortController().signal,
       perturbed: async () => {
         now += 100_000

@@ -13,6 +13,7 @@ import { type KnownCase, loadKnown } from '../../../findings/accepted/load.js'
 import { differencesIn } from '../../../findings/differences.js'
 import { slugged, slugOf } from '../../../findings/identity/case-name.js'
 import { UsageError } from '../../../model/errors.js'
+import { OUTAGE_ORACLE } from '../../../model/verdict.js'
 import { agreementText } from '../../../targets/absent.js'
 import { EXIT } from '../../exit.js'
 import { confirmedMismatch, findingRecord, oneFile } from '../../one-case.js'
@@ -64,6 +65,8 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
   if (after !== undefined) noteLine(`it accepts wrong rows after every write like ${after}`)
+  if (found.sighting.oracle === OUTAGE_ORACLE)
+    noteLine(`whatever statements are running, it accepts that ${shows}`)
   if (isExpired(said.expires, today()))
     noteLine(`--expires ${said.expires} is over already; known check will say so`)
   return EXIT.agree

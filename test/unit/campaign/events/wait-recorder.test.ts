@@ -46,7 +46,7 @@ test.each([
     reported: [SILENT.detail],
   },
 ])('an endpoint that $who', ({ answers, reported }) => {
-  const where = 'in storm #0 it stopped to answer anybody: '
+  const where = 'in storm #0 it stopped answering anybody: '
   expect(silenceAfter(answers)).toEqual(reported.map((detail) => `${where}${detail}`))
 })
 
