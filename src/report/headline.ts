@@ -1,5 +1,6 @@
 import { aroundChange, clip } from '../model/clip.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
+import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { pgTypeOf } from '../types/sql-types.js'
 import { isUnreadable } from '../values/compare/value-difference.js'
@@ -112,7 +113,7 @@ type Words = (finding: Headlined) => string | undefined
 const WORDS: Readonly<Record<string, Words>> = {
   value: (finding) => {
     const { sighting, shows = [] } = finding
-    const { summary } = finding.mismatch
+    const summary = wrongCellsOf(finding)
     // A value that is only selected says more than its statement.
     const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
       ? withDelivery(stepOf(finding))
@@ -128,7 +129,9 @@ const WORDS: Readonly<Record<string, Words>> = {
       one === 'LIST' && one === type && sighting?.types.length === 1 ? sighting.types.join() : one
     const types = listed([...new Set([type, ...typesIn(alike)])].map(named), TYPES_LENGTH_MAX)
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
-    const [right = '', rest = ''] = summary.slice(1).split(`) became (not ${sighting?.types}`)
+    const halves = sighting?.types.map((one) => summary.slice(1).split(`) became (not ${one}`))
+    const [right = '', rest = ''] =
+      halves?.find(([one = '', other]) => other && !one.includes(' | ')) ?? []
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
     const manner = how.startsWith('another ') ? '' : ` (${how})`
     // The statement comes last, so that a long headline loses its end and not the values.
@@ -175,8 +178,11 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (right === undefined) return undefined
     return `an error of class ${right} is due${atStatement(finding)}, and another comes: ${subject.replace(/^error /, '')}`
   },
-  status: (finding) =>
-    `drivers are told the wrong state of the transaction${atStatement(finding)}: ${finding.mismatch.summary.replace('the transaction is', 'it is')}`,
+  status: (finding) => {
+    const hasFailed = stepOf(finding)?.subject.startsWith('error ')
+    const how = finding.mismatch.summary.replace('the transaction is', 'it is')
+    return `drivers are told the wrong state of the transaction${hasFailed ? ' after an error' : ''}${atStatement(finding)}: ${how}`
+  },
   tag: (finding) => {
     const [said = '', kinds] = changesOf(finding)
     if (said === '') return undefined
@@ -219,6 +225,21 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   state: endState,
   nodes: endState,
+}
+
+/** The summary of a wrong row. That of a smallest case loses its right cells, and the quotes around the text of an opaque type. */
+function wrongCellsOf({ mismatch: { summary }, reduced }: Headlined): string {
+  const [, ...rows] = /^\((.*)\) became \((.*)\)$/s.exec(summary) ?? []
+  const [ours, theirs] = rows.map((row) => row.split(' | '))
+  if (!reduced?.minimal || !ours || ours.length !== theirs?.length || rows[0] === rows[1])
+    return summary
+  const isWrong = (_: string, at: number) => ours[at] !== theirs[at]
+  const plain = (cell: string) =>
+    /^\?"(?!NULL")((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1') ??
+    cell.replace(/^\?"NULL"/, 'the text NULL')
+  return [ours, theirs]
+    .map((cells) => `(${cells.filter(isWrong).map(plain).join(' | ')})`)
+    .join(' became ')
 }
 
 /** What the subject says always, and what would have been right each time. */
@@ -268,7 +289,7 @@ function withDelivery(step: EventStep | undefined): string {
 function atStatement(finding: Headlined): string {
   const text = statementOf(finding)
   // A query that only reads a table shows what has happened before it.
-  const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text)
+  const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
   // So does an error whose smallest case needs a transaction.
   const isLater =
     finding.mismatch.mismatch === 'outcome' &&
@@ -276,10 +297,23 @@ function atStatement(finding: Headlined): string {
     finding.steps?.some((step) => statementKind(step.text) === 'BEGIN')
   const before = (isPlain || isLater) && historyOf(finding)
   const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
-  const shown = text || (stepOf(finding) && 'an empty statement')
+  const { length } = finding.reduced?.minimal ? splitStatements(text) : []
+  // The end of a long text is cut off, and with it what the case needs.
+  const count =
+    length > 1 && text.length > STATEMENT_LENGTH_MAX ? `${length} statements in one text: ` : ''
+  const again = isRepeated(finding) ? 'a repeated ' : ''
+  const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
   return shown
     ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${withDelivery(stepOf(finding))}${after}`
     : ''
+}
+
+/** Whether a smallest case needs its statement twice in the same way, as a stale plan or a cache does. */
+function isRepeated({ steps = [], mismatch: { stepIndex = 0 }, reduced }: Headlined): boolean {
+  const { text, delivery, session } = steps[stepIndex] ?? {}
+  const isSame = (one: EventStep) =>
+    one.text === text && one.delivery === delivery && one.session === session
+  return reduced?.minimal === true && steps.slice(0, stepIndex).some(isSame)
 }
 
 const OF_SESSION = /^-- (\w+ session \S+)$/
@@ -298,7 +332,7 @@ function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
 
 /** The types that the finding is about, where other findings have the same cause. */
 function typesOf({ sighting, shows = [] }: Headlined): readonly string[] {
-  const others = /\b(?:FROM|WHERE)\b/.test(sighting?.skeleton ?? '') ? [] : typesIn(shows)
+  const others = /\b(?:FROM|WHERE)\b|\? /.test(sighting?.skeleton ?? '') ? [] : typesIn(shows)
   return others.length === 0 ? [] : [...new Set([...(sighting?.types ?? []), ...others])]
 }
 

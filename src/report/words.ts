@@ -86,7 +86,8 @@ export function graverTexts(findings: readonly FindingSummary[]): readonly strin
 /** Examples: `confirmed 5/5`, `flaky 3/5`, `unconfirmed 0/5`, or what was seen if it could not be run again. */
 export function statusText(finding: FindingSummary): string {
   const { status, confirmed, observed } = finding
-  if (observed !== undefined) return `seen once: ${visible(observed)}`
+  if (observed !== undefined)
+    return `seen${/ \d+ times /.test(observed) ? '' : ' once'}: ${visible(observed)}`
   const seen = confirmed ? `${status} ${confirmed.times}/${confirmed.of}` : status
   return elsewhereText(finding) ?? seen
 }

@@ -301,3 +301,39 @@ test('an error in a transaction names the failure before it', () => {
     'an error comes at ROLLBACK after a failed INSERT: transaction',
   )
 })
+
+const SMALLEST = { reduced: { minimal: true } }
+
+test.each([
+  ['(1 | a) became (1 | b)', '(a) became (b)'],
+  ['(?"[{\\"a\\":1}]") became (?"{1}")', '([{"a":1}]) became ({1})'],
+  ['(?"NULL") became (NULL)', '(the text NULL) became (NULL)'],
+  ['(a | b) became (a)', '(a | b) became (a)'],
+])('of %s, a smallest case shows %s', (summary, shown) => {
+  expect(headline({ mismatch: 'value', summary }, { text: 'FROM t' }, SMALLEST)).toBe(
+    `a wrong value: ${shown} at FROM t`,
+  )
+})
+
+test('a wrong status says that its statement has failed', () => {
+  const step = { text: 'COMMIT', subject: 'error constraint' }
+  expect(headline({ mismatch: 'status', summary: 'the transaction is open' }, step)).toBe(
+    'drivers are told the wrong state of the transaction after an error at COMMIT: it is open',
+  )
+})
+
+test('a query that is only wrong the second time says so, and what came between', () => {
+  const steps = ['SELECT max(c) FROM t', 'DELETE FROM t', 'SELECT max(c) FROM t'].map((text) => ({
+    ...{ session: 'a', reference: '', subject: '', text },
+  }))
+  expect(headline({ mismatch: 'hang', stepIndex: 2 }, {}, { steps, ...SMALLEST })).toBe(
+    'no answer comes at a repeated SELECT max(c) FROM t after DELETE FROM t',
+  )
+})
+
+test('a text that is cut off still says that it has several statements', () => {
+  const text = `SELECT ${'1, '.repeat(30)}1; SELECT 2`
+  expect(headline({ mismatch: 'hang' }, { text }, SMALLEST)).toContain(
+    'at 2 statements in one text: ',
+  )
+})
