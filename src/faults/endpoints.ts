@@ -73,5 +73,7 @@ export const ENDPOINTS = {
 
 /** A client writes the constraint behind its column. */
 export function withoutKeys(sql: string): string {
-  return statementKind(sql) === 'CREATE TABLE' ? sql.replace(/ primary key\b/gi, '') : sql
+  return statementKind(sql) === 'CREATE TABLE'
+    ? sql.replace(/,\s*primary key\s*\([^()]*\)| primary key\b/gi, '')
+    : sql
 }

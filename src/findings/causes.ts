@@ -17,9 +17,11 @@ import {
   behindClientsOf,
   computedOf,
   divergenceOf,
+  errorOf,
   errorsOf,
   familyOf,
   faultsOf,
+  isOfStored,
   isUnsent,
   type Look,
   mannerOf,
@@ -52,6 +54,7 @@ type Features = ReadonlySet<string>
 const NOTHING: Features = new Set()
 const FLEETING: Features = new Set(['fleeting'])
 const ANY_WRITE = 'any write'
+const PLAIN_CHANGE = /^(?:statement:)?(?:UPDATE|DELETE|SET)$/
 
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
@@ -73,7 +76,7 @@ export class Causes {
     const features = () => featuresOfCase(plan, only(evidence.reference.records))
     const symptoms = isNarrow
       ? [symptomOf(key), silenceOf(key)]
-      : [...symptomsOf(key), atSight(key), divergenceOf(key)]
+      : [...symptomsOf(key), atSight(key), divergenceOf(key), errorOf(key)]
     const found = this.find([key.kind, formOf(key), ...symptoms], features)
     if (found !== undefined || isNarrow) return found
     // A statement that only selects a value is as small as it can be, and says how far the cause reaches.
@@ -84,7 +87,7 @@ export class Causes {
 
   /** A cause that comes and goes, and that any such difference of this family will be counted under. */
   fleeting(key: DifferenceKey): string | undefined {
-    return this.find([familyOf(key)], () => FLEETING)
+    return this.find([familyOf(key), isOfStored(key) && OF_CONTENTS], () => FLEETING)
   }
 
   /**
@@ -128,7 +131,10 @@ export class Causes {
   private behind({ finding, key, features }: Traits, first: DifferenceKey): string | undefined {
     const { plan } = finding.case
     const ofClients = this.find(behindClientsOf(plan, key), () => NOTHING)
-    if (ofClients !== undefined || !finding.reduction) return ofClients
+    const likely =
+      ofClients ??
+      (finding.status === 'flaky' && isFleeting(finding) ? this.fleeting(key) : undefined)
+    if (likely !== undefined || !finding.reduction) return likely
     const before = () => featuresOfCase({ ...plan, steps: plan.steps.slice(0, -1) })
     const upstream = this.find(upstreamOf(plan, key, finding.reduction.minimal), before)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
@@ -157,11 +163,13 @@ export class Causes {
       // How a type is sent says nothing of lost rows, or of the other columns of a row.
       if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
       this.explain(id, errorsOf(key, needs))
+      if (tellingIn(needs).length > 0) this.explain(id, [errorOf(key)], needs)
       const isOfTwo = finding.reduction?.minimal && !plan.clients && plan.sessions.length > 1
       if (isOfTwo && family === OF_CONTENTS) this.explain(id, [BETWEEN_SESSIONS])
       const isStored = write !== undefined || key.kind === 'state'
       if (isStored && tellingIn(needs).length > 0) this.explain(id, [STORES_WRONG], needs)
-      if (write) this.explain(id, [write.look, write.isByCount && ANY_WRITE], write.needs)
+      if (write) this.explain(id, [write.look], write.needs)
+      if (write?.isByCount) this.explain(id, [ANY_WRITE])
     }
     // A node that misses plain writes, or misses writes at random, differs from the others after every long case.
     if (write?.isPlain || finding.status === 'flaky') this.explain(id, [divergenceOf(key)])
@@ -260,8 +268,13 @@ function writeOf({ write, reduction, case: { plan } }: FoundCase) {
   const needs = new Set([...all].filter((one) => isMinimal || !one.startsWith('delivery:')))
   const features = featuresOfCase(upToIt)
   const isPlain = tellingIn(features).length === 0
-  // Where a plain write goes wrong only after a CREATE TABLE and two more steps, the number of writes matters, and not their text.
-  const isByCount = isPlain && isMinimal && write.stepIndex > 2
+  // Where a plain write goes wrong only after several others, the number of writes matters, and not their text.
+  const isByCount =
+    isPlain && isMinimal
+      ? write.stepIndex > 2
+      : reduction !== undefined &&
+        write.stepIndex > 5 &&
+        tellingIn(features).every((one) => PLAIN_CHANGE.test(one))
   return { look: `write: ${kind}`, needs, features, isPlain, isByCount }
 }
 

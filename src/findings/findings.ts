@@ -5,7 +5,7 @@ import type { RunEvent } from '../report/events.js'
 import { elsewhereText } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
 import type { CutShort } from '../trial/cut-short.js'
-import { mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
+import { judged, mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
@@ -26,7 +26,7 @@ import type { Investigation, InvestigationResult } from './investigate/investiga
 import { upToMismatch } from './investigate/up-to-mismatch.js'
 import { Investigator, type InvestigatorPlace, type WrongWrite } from './investigator.js'
 import { firstLate, lateAnswers } from './late-answers.js'
-import { familyOf, OF_CONTENTS } from './looks.js'
+import { errorOf, mayFollowWrite } from './looks.js'
 import { Losses } from './losses.js'
 import { tellsStatus } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
@@ -330,8 +330,7 @@ export class Findings {
     const all = [trial, { ...trial, verdicts }].flatMap((one) => this.differencesIn(one).all)
     for (const difference of all) {
       const { known, key, mismatch } = difference
-      if (known || familyOf(key) !== OF_CONTENTS || (mismatch.stepIndex ?? fromStep) < fromStep)
-        continue
+      if (known || !mayFollowWrite(key) || (mismatch.stepIndex ?? fromStep) < fromStep) continue
       if (typeof cause === 'string')
         this.record.again(cause, { ...seen, difference, isConsequence: true })
       // One text for all queries, so that `known check` does not call the known difference too broad.
@@ -347,7 +346,7 @@ export class Findings {
     const { difference, from } = waiting
     if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
-    if (often) return void this.asSeen(waiting, often)
+    if (often) return void this.asSeen(waiting, often, this.causes.lastLike(difference.key))
     const smallest = keyOfFinding(conclusion, this.sides)
     const known = this.options.known.ofFinding(conclusion, smallest)
     this.options.known.learn(difference.key, known)
@@ -357,11 +356,26 @@ export class Findings {
       return void this.record.finding(conclusion, conclusion.id, waiting)
     const isElsewhere = elsewhereText({ blame: conclusion.attribution?.blame }) !== undefined
     const causes = isElsewhere ? this.elsewhere : this.causes
-    const cause = causes.add(conclusion, difference.key, smallest)
+    const failed = isElsewhere ? undefined : this.failedBefore(conclusion)
+    const cause = failed ?? causes.add(conclusion, difference.key, smallest)
     if (!isElsewhere) this.ids.add(cause)
     this.record.finding(conclusion, cause, waiting)
     this.learn(difference, cause)
     return cause
+  }
+
+  /** The known cause for which the wrong write of a finding has failed. An oracle that judges the subject alone sees only what follows. */
+  private failedBefore({ trial, write }: Finding): string | undefined {
+    if (!write) return undefined
+    const comparing = this.options.oracles.filter((one) => !one.judgesSubjectAlone)
+    const { all } = this.differencesIn(judged(trial.evidence, this.sides, comparing))
+    const failed = all.find(
+      (one) =>
+        one.mismatch.stepIndex === write.stepIndex &&
+        one.key.kind === 'outcome' &&
+        errorOf(one.key),
+    )
+    return failed && this.causes.explaining(failed)
   }
 
   private originOf(from: CaseId): CaseId | undefined {

@@ -21,7 +21,7 @@ import { oneAfterAnother } from './investigate/one-after-another.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
 import { isStillWrong, withWrite, wrongWriteOf } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
-import { familyOf, OF_CONTENTS } from './looks.js'
+import { mayFollowWrite } from './looks.js'
 import type { WaitingDifference } from './queue.js'
 
 /**
@@ -119,7 +119,7 @@ export class Investigator {
     const { place, waiting, investigation } = this
     const { sides } = place
     const { plan, concurrent } = inTurn.trial.evidence
-    if (familyOf(waiting.difference.key) !== OF_CONTENTS || concurrent) return false
+    if (!mayFollowWrite(waiting.difference.key) || concurrent) return false
     const write = await this.reached(() => this.wrongOf(writes, inTurn))
     if (!write) return false
     const { cause, kind, stepIndex } = write

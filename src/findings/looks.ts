@@ -12,6 +12,7 @@ import {
   isOfOneValue,
   symptomOf,
 } from './identity/difference-key.js'
+import { RAW_BYTES } from './identity/difference-pattern.js'
 import { isUnanswered } from './unanswered.js'
 
 /** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
@@ -42,14 +43,16 @@ export function upstreamOf(
     hasSeveral && constantFault({ kind: 'outcome', shows: 'nothing where done was right' }),
     kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
     shows.endsWith('not UTF-8') && constantFault({ kind, shows, fault: 'binary' }),
-    isMinimal && kind === 'outcome' && OF_STORED.test(shows) && STORES_WRONG,
+    isMinimal && isOfStored({ kind, shows }) && STORES_WRONG,
   ]
 }
 
 export const STORES_WRONG = 'stores wrong rows or definitions'
 
-/** Errors that depend on what is stored. A parser or a missing feature does not. */
-const OF_STORED = /error (?:binder|catalog|conversion) /
+/** Whether it is an error that depends on what is stored. One of a parser or of a missing feature does not. */
+export function isOfStored({ kind, shows }: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
+  return kind === 'outcome' && /error (?:binder|catalog|conversion) /.test(shows)
+}
 
 /** What the endpoint always does, whatever would be right. The row count of a tag is ignored, and text[] counts as text. */
 export function alwaysOf(key: DifferenceKey): Look {
@@ -67,16 +70,27 @@ export function silenceOf({ kind, oracle }: DifferenceKey): Look {
 }
 
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in what OF_ROWS names. */
-export function familyOf({ kind, shows, oracle }: DifferenceKey): Look {
+export function familyOf({ kind, shows, oracle, change = '' }: DifferenceKey): Look {
   if (oracle === OUTAGE_ORACLE) return shows
-  const isOfContents = isOfRows(kind) || OF_ROWS.test(shows)
+  const isOfContents = isOfRows(kind) || OF_ROWS.test(shows) || AT_COMMIT.test(change)
   return isOfContents ? OF_CONTENTS : `family: ${kind}`
 }
 
 export const OF_CONTENTS = 'family: contents'
 
+/** Whether wrong rows in a table can lead to a difference. A cast fails or succeeds by the rows that it meets. */
+export function mayFollowWrite(key: DifferenceKey): boolean {
+  return (
+    familyOf(key) === OF_CONTENTS ||
+    (key.kind === 'outcome' && key.shows.includes('error conversion '))
+  )
+}
+
 /** Whether a constraint is violated, and messages that count other rows than have come. */
 const OF_ROWS = /error constraint|counts n rows|suspends a page/
+
+/** A constraint that is violated only at the COMMIT gives an error of the class `transaction`. */
+const AT_COMMIT = /Failed to commit: .*constraint/
 
 /** The type of the wrong value, without the lists around it. */
 export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
@@ -106,12 +120,14 @@ export function divergenceOf({ kind, shows }: DifferenceKey): Look {
   return kind === 'nodes' && `nodes differ: ${shows}`
 }
 
-/** The error of the subject, whether rows or another error would have been right, with each feature that may lead to it. */
-export function errorsOf(
-  { change = '' }: DifferenceKey,
-  features: ReadonlySet<string>,
-): readonly Look[] {
-  const error = /^an(?:other)? (error: .*)/.exec(change)?.[1]
+/** The error of the subject, whether rows or another error would have been right. */
+export function errorOf({ change = '' }: DifferenceKey): Look {
+  return /^an(?:other)? (error: .*)/.exec(change)?.[1]
+}
+
+/** That error, with each feature that may lead to it. */
+export function errorsOf(key: DifferenceKey, features: ReadonlySet<string>): readonly Look[] {
+  const error = errorOf(key)
   return [...features].map((one) => error && one !== UNREDUCED && `${error} with ${one}`)
 }
 
@@ -123,7 +139,7 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
   const diagnosed =
     diagnosis === UNSENT
       ? unsent(plan, key)
-      : diagnosis?.replace('START TRANSACTION', 'BEGIN').replace('RESET', 'SET')
+      : diagnosis?.replace('START TRANSACTION', 'BEGIN').replace(/RESET|SET search_path/, 'SET')
   const isNotBegun = key.shows === NOT_BEGUN && plan.steps.length === 1
   return [
     diagnosed,
@@ -210,7 +226,7 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
   const isBinary = (isAsked || fault?.startsWith('bytes ')) && shows.endsWith('no value')
   const binary = isBinary && 'unreadable in binary'
-  const raw = (AS_BYTES.test(shows) || RAW.test(fault ?? '')) && 'raw bytes as text'
+  const raw = (AS_BYTES.test(shows) || fault === RAW_BYTES || RAW.test(fault ?? '')) && RAW_BYTES
   if (!selectsValue(plan, key)) return [binary]
   if (isUnsent(plan, key)) return [unsent(plan, key)]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.

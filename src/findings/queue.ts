@@ -4,6 +4,7 @@ import { QUESTIONS } from '../report/case-tables.js'
 import type { Trial } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
 import { formOf, isOfAnyStatement, symptomOf } from './identity/difference-key.js'
+import { errorOf } from './looks.js'
 
 /** A difference that nobody has looked into yet. */
 export interface WaitingDifference {
@@ -55,7 +56,7 @@ export class Queue {
     const { all } = this
     const next = all.find((one) => isUrgentFirst && gravity(one) < MAY_WAIT) ?? all[0]
     if (!next) return undefined
-    const symptom = symptomOf(next.difference.key)
+    const symptom = symptomIn(next)
     this.taken.set(symptom, (this.taken.get(symptom) ?? 0) + 1)
     this.waiting.delete(formOf(next.difference.key))
     return next
@@ -70,12 +71,17 @@ export class Queue {
   }
 
   private turnOf(one: WaitingDifference): number {
-    const times = this.taken.get(symptomOf(one.difference.key)) ?? 0
+    const times = this.taken.get(symptomIn(one)) ?? 0
     // Lesser differences of small questions rank just before all other lesser ones: they reduce quickly, and explain larger cases.
     const isEarly = gravity(one) >= MAY_WAIT && one.from.workload === QUESTIONS
     // Of one symptom that fills the queue, others of the next classes come in between.
     return (isEarly ? MAY_WAIT - 1 / gravity(one) : gravity(one)) + times / 2
   }
+}
+
+/** A server may give all errors one class, so the message of a small question counts, too. */
+function symptomIn({ difference: { key }, from }: WaitingDifference): string {
+  return (from.workload === QUESTIONS && errorOf(key)) || symptomOf(key)
 }
 
 function gravity({ difference: { key } }: WaitingDifference): number {

@@ -35,6 +35,7 @@ export async function diagnosisOf(
   const { evidence } = found.trial
   if (isAbsent(reference.facts) || evidence.concurrent) return undefined
   if (isTakenForKeyword(evidence)) return 'a keyword inside a statement is taken for its command'
+  if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
   const fault =
     evidence.plan.steps.length > 1 ? await connectionFaultOf(sides, settings) : undefined
   const ofConnection: readonly Hypothesis[] = fault
@@ -44,6 +45,7 @@ export async function diagnosisOf(
     ...ofConnection,
     ...(await ofParameters(evidence.plan, subject, settings)),
     ...committingAtClose(evidence),
+    ...snapshotAtBegin(evidence.plan),
     ...withoutEffect(evidence, found.mismatch),
   ]) {
     if (begin !== undefined && !(await isIgnored(begin, subject, settings))) continue
@@ -71,6 +73,24 @@ function isTakenForKeyword({ plan, subject }: Evidence): boolean {
 }
 
 const OF_TRANSACTION = /^(?:BEGIN|COMMIT|ROLLBACK)$/
+
+/** Every session begins with a SET search_path, which is in no plan. */
+function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {
+  const [only, ...more] = statementsOf(trial.evidence.plan)
+  const isAsked = more.length === 0 && /^SELECT current_schema(?:\(\))?$/i.test(only?.sql ?? '')
+  return isAsked && mismatch.mismatch === 'value' && !mismatch.subject.includes('${schema}')
+}
+
+/** DuckDB takes the snapshot at the first statement that reads a database. A server may send one of its own with BEGIN. */
+function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
+  const steps = plan.steps.map((step) => {
+    if (step.kind !== 'statement' || statementKind(step.statement.sql) !== 'BEGIN') return step
+    return { ...step, statement: statement(`${step.statement.sql}\n; FROM duckdb_tables()`) }
+  })
+  const isTried = plan.sessions.length > 1 && steps.some((step, at) => step !== plan.steps[at])
+  const diagnosis = 'BEGIN takes the snapshot, before the first read'
+  return isTried ? [{ diagnosis, plan: { ...plan, steps } }] : []
+}
 
 export const COMMITS_AT_END = 'a transaction that is open when its client disconnects is committed'
 

@@ -9,7 +9,7 @@ import { usesOf } from './uses.js'
 
 /** Nearly every case has these, so they say nothing about its fault. */
 const USUAL =
-  /^(?:statement:(?:SELECT|INSERT|CREATE TABLE|CREATE SCHEMA|ATTACH|other)$|operator:(?:\*|=|::)$|clause:.* (?:SELECT|FROM|VALUES|AS|INTO|TABLE|BY|ON|NOT|ALL|CAST|NULL)$|call:)/
+  /^(?:statement:(?:SELECT|INSERT|CREATE TABLE|CREATE SCHEMA|ATTACH|other)$|operator:(?:\*|=|::)$|clause:.* (?:SELECT|FROM|VALUES|AS|INTO|TABLE|BY|ON|NOT|ALL|CAST|NULL)$|call:|parameter:.* (?:\d|later)$)/
 
 /**
  * What the statements of a case have that may be the reason for a fault: their kinds, functions, operators, clauses, types, and the
@@ -21,10 +21,15 @@ export function featuresOfCase(
 ): ReadonlySet<string> {
   // The name of a table with a list of columns, as in `(VALUES (0)) x(c)`, is no function.
   const called = new Set(['count', ...statementsOf(plan).flatMap(({ sql }) => usesOf(sql))])
-  const all = readStatements(plan, { records, explained: [] }).flatMap((read) => [
-    ...statementFeatures({ ...read, tokens: read.tokens.filter(isNoWordOfType) }, called),
-    ...typeFeatures(read),
-  ])
+  const all = readStatements(plan, { records, explained: [] }).flatMap((read) => {
+    // A NULL has the same bytes in every type.
+    const params = read.sent.params.filter(({ text }) => text !== null)
+    return [
+      ...statementFeatures({ ...read, tokens: read.tokens.filter(isNoWordOfType) }, called),
+      ...typeFeatures({ ...read, sent: { ...read.sent, params } }),
+      ...(params.length < read.sent.params.length ? ['a NULL parameter'] : []),
+    ]
+  })
   // Each word is a feature: what is wrong with binary parameters is so in a prepared statement and in a pipeline, too.
   const deliveries = statementsOf(plan).flatMap((one) => {
     const words = printDelivery(one)?.replace(/^(?:prepared|pipeline)/, 'extended $&')

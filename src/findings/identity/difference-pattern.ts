@@ -89,8 +89,10 @@ function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const how = Object.values(ABOUT_SQLSTATES).find((one) => summary.startsWith(one))
   const pattern = how === undefined ? plain(answers(evidence, mismatch)) : { how, inside: [] }
   const said = answersAt(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
-  const isOfSqlstate = said?.kind === 'error' && summary.includes('SQLSTATE ')
-  return isOfSqlstate ? { ...pattern, fault: `SQLSTATE ${said.sqlstate}` } : pattern
+  // A mismatch of concurrent clients has no step.
+  const sqlstate = said?.kind === 'error' ? said.sqlstate : /has SQLSTATE (\w+)/.exec(summary)?.[1]
+  const isOfSqlstate = (said || sqlstate) && summary.includes('SQLSTATE ')
+  return isOfSqlstate ? { ...pattern, fault: `SQLSTATE ${sqlstate}` } : pattern
 }
 
 /** The pattern as text: `DOUBLE in LIST: rounded`. */
@@ -152,9 +154,15 @@ const BY_NAME: CanonicalValueFold = {
   struct: (fields) => structText(fields.toSorted(([one], [other]) => (one < other ? -1 : 1))),
 }
 
+const NUL = '\\u0000'
+export const RAW_BYTES = 'raw bytes as text'
+
 function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => foldCanonical(cell, type, BY_NAME))
   if (ours === theirs) return 'fields in another order'
+  // Any text is a value of an opaque type, so no reader refuses these.
+  if (subject?.startsWith('?"') && subject.includes(NUL) && !reference?.includes(NUL))
+    return RAW_BYTES
   const text = unreadable(subject ?? '', type)
   // Nested values as JSON or as DuckDB prints them, whatever is inside.
   if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return 'JSON'

@@ -99,6 +99,11 @@ function deallocatesNothing(plan: Plan): boolean {
   return kinds.includes('DEALLOCATE') && !kinds.includes('PREPARE')
 }
 
+/** A statement keeps its `@compare rows=ordered` when it loses its ORDER BY, and then any order is right. */
+function isOrdered(plan: Plan): boolean {
+  return statementsOf(plan).some(({ sql, compare }) => compare && /\bORDER\s+BY\b/i.test(sql))
+}
+
 function refusal(
   plan: Plan,
   reference: History,
@@ -109,6 +114,8 @@ function refusal(
   if (isOfRows && listsWholeServer(plan) && !listsWholeServer(original.plan))
     return 'it lists what else the server has'
   if (deallocatesNothing(plan) && !deallocatesNothing(original.plan)) return 'nothing is prepared'
+  if (signature.mismatch === 'order' && isOrdered(original.plan) && !isOrdered(plan))
+    return 'no ORDER BY is left'
   if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
   const anew = failsAnew(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)

@@ -1,7 +1,7 @@
 import { comparableRows } from '../../judge/rows/cells.js'
 import { isUndescribed } from '../../judge/rows/compare-rows.js'
 import { mostAlike, PARTNERS_MAX } from '../../judge/rows/differing-cells.js'
-import { diffRows } from '../../judge/rows/row-diff.js'
+import { diffRows, isSameRow } from '../../judge/rows/row-diff.js'
 import { inSentFormats } from '../../judge/rows/sent-formats.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
@@ -46,7 +46,9 @@ function mendedRows(
   both: { readonly reference: readonly Row[]; readonly subject: readonly Row[] },
   isKnown: IsKnown,
 ): ReadonlyMap<Row, Row> {
-  const diff = diffRows(both.reference, both.subject, false)
+  // Of equal rows, one that is right in its place must stay. Otherwise the masked rows come in a wrong order.
+  const isWrong = (_: Row, at: number) => !isSameRow(both.reference[at] ?? [], both.subject[at])
+  const diff = diffRows(both.reference.filter(isWrong), both.subject.filter(isWrong), false)
   if (diff.kind !== 'content') return new Map()
   const left = new Set(diff.onlySubject)
   const mended = new Map<Row, Row>()

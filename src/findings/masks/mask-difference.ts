@@ -1,4 +1,5 @@
 import { typeName } from '../../judge/describe.js'
+import { misreadColumn } from '../../judge/rows/compare-rows.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
@@ -251,8 +252,10 @@ function withTypeOf(left: Rows, right: Rows, mismatch: Mismatch): Rows {
     return answeredAlike(left, right)
   return left.columns.reduce((rows, column, index) => {
     const told = right.columns[index]
-    const types = [column.type, told?.type].map((type) => type && typeName(type))
-    const isMeant = types[0] === mismatch.reference && types[1] === mismatch.subject
+    const isMeant =
+      told &&
+      typeName(column.type) === mismatch.reference &&
+      [typeName(told.type), misreadColumn(column, told)?.subject].includes(mismatch.subject)
     return isMeant ? retyped(left, rows, index) : rows
   }, right)
 }

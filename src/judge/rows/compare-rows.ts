@@ -12,6 +12,7 @@ import { sortKeys, tieGroups } from '../determined/tie-groups.js'
 import { compareAllowed } from './allowed-rows.js'
 import { applyRules, type RuledRows } from './cell-rule.js'
 import { comparableRows } from './cells.js'
+import { firstPair } from './differing-cells.js'
 import type { RowDiff } from './row-diff.js'
 import { matchRows } from './row-match.js'
 import { inSentFormats } from './sent-formats.js'
@@ -97,7 +98,7 @@ export function isWrittenName(name: string): boolean {
 }
 
 /** Of a right type with a wrong modifier. */
-function misreadColumn({ name, type: left }: Column, { type: right }: Column) {
+export function misreadColumn({ name, type: left }: Column, { type: right }: Column) {
   if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
   const misread = misreadModifier(parseDuckType(left.name), right.oid, right.modifier)
   if (misread === undefined) return undefined
@@ -197,8 +198,7 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
   if (left.length !== right.length) {
     return difference('row-count', counts(left.length, right.length), sides)
   }
-  const change = [diff.onlyReference[0] ?? [], diff.onlySubject[0] ?? []] as const
-  return difference('value', describeChange(columns, change, tolerant), sides)
+  return difference('value', describeChange(columns, firstPair(diff), tolerant), sides)
 }
 
 function counts(reference: number, subject: number): string {

@@ -18,7 +18,7 @@ export function diffRows(
   // Equal answers, which most are, need no text for each row. That counts for answers of many rows or long cells.
   if (
     reference.length === subject.length &&
-    reference.every((row, at) => isEqual(row, subject[at]))
+    reference.every((row, at) => isSameRow(row, subject[at]))
   )
     return { kind: 'same' }
   const [left, right] = [reference.map(rowKey), subject.map(rowKey)]
@@ -32,7 +32,7 @@ export function diffRows(
   return ordered ? { kind: 'order', rowIndex: firstOutOfPlace } : { kind: 'same' }
 }
 
-function isEqual(one: Row, other: Row | undefined): boolean {
+export function isSameRow(one: Row, other: Row | undefined): boolean {
   return one.length === other?.length && one.every((cell, at) => cell === other[at])
 }
 

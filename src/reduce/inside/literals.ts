@@ -175,13 +175,26 @@ function countsIn(sql: string): readonly Token[] {
 /** A string with more characters than this is not shortened, because each character may cost an execution. */
 const LENGTH_MAX = 64
 
+/** Removes elements from the text of a list, and then characters from any text. */
 export async function shortenStrings(search: Search): Promise<void> {
+  await eachToken(search, listsIn, async ({ text }, planWith) => {
+    const elements = text.slice(2, -2).match(ELEMENT) ?? []
+    if (elements.length < 2 || elements.length > LENGTH_MAX) return
+    await sweep(search, elements, (kept) => planWith(`'[${kept.join(',').trimStart()}]'`))
+  })
   await eachToken(search, textsIn, async ({ text }, planWith) => {
     // A doubled quote and a placeholder such as `${x}` each count as one character.
     const characters = text.slice(1, -1).match(/''|\$\{[^}]*\}|[\s\S]/gu) ?? []
     if (characters.length < 2 || characters.length > LENGTH_MAX) return
     await sweep(search, characters, (kept) => planWith(`'${kept.join('')}'`))
   })
+}
+
+/** With one level of brackets. DuckDB refuses a candidate that was split in a wrong place. */
+const ELEMENT = /(?:\[[^[\]]*\]|\{[^{}]*\}|[^,])+/g
+
+function listsIn(sql: string): readonly Token[] {
+  return tokenize(sql).filter(({ text }) => text.startsWith("'[") && text.endsWith("]'"))
 }
 
 /** No dates, numbers and the like: a part of these is another value, not a simpler one. */

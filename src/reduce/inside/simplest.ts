@@ -17,11 +17,11 @@ const SIMPLEST: readonly (readonly [RegExp, readonly string[]])[] = [
       '0044-03-15 (BC) 00:00:00',
     ],
   ],
-  [/^time/i, ['00:00:00', '00:00:00.123456', '24:00:00', '00:00:00+01', '00:00:00-01:30']],
+  [/^time/i, ['00:00:00', '00:00:00.123456', '00:00:00+01', '00:00:00-01:30', '24:00:00']],
   [/^interval/i, ['1 day', '1 month', '00:00:01', '00:00:00.123456']],
   [/^uuid/i, ['00000000-0000-0000-0000-000000000000', 'ffffffff-ffff-ffff-ffff-ffffffffffff']],
   [/^bit/i, ['0', '00', '1']],
-  [/^json/i, ['{}', '0', '{"a": 1}']],
+  [/^json/i, ['{}', '0', '{"a": 1}', '"a"']],
   [/^blob|^bytea|^binary|^varbinary/i, ['', 'a', '\\x00', '\\xFF']],
   [/^struct|^map|^union|^row|^geometry|^variant|\[\d+\]$|^enum/i, []],
 ]

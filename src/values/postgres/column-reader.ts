@@ -58,6 +58,11 @@ function bytesShown(cell: string): string {
     : `bytes ${shown}`
 }
 
+/** Whether a cell of any type looks like one that was marked as not a value. */
+export function isMarked(cell: string | null): boolean {
+  return cell?.startsWith(NOT) === true
+}
+
 /** The original content of a cell that was marked as not a value of its type; undefined for other cells. */
 export function unreadable(cell: string, type: DuckType): string | undefined {
   if (!cell.startsWith(NOT + type.name)) return undefined

@@ -128,3 +128,26 @@ test('a query names the commit at the end of an earlier connection', async () =>
   const { diagnoses } = await lookedInto(text, ANY_TAG, subject)
   expect(diagnoses).toEqual(['a transaction that is open when its client disconnects is committed'])
 })
+
+test('a snapshot that is taken at BEGIN is not blamed on the COMMIT of another session', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
+-- @session b
+BEGIN;
+-- @session a
+COMMIT;
+-- @session b
+SELECT * FROM t;`
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    const send: Session['send'] = async (sent, limits) => {
+      const reply = await session.send(sent, limits)
+      if (sent.sql === 'BEGIN') await session.send(statement('FROM t'), limits)
+      return reply
+    }
+    return { send, cancel: () => session.cancel(), close: () => session.close() }
+  }
+  const eager = { ...mistakenTarget(two.honest, (sql) => sql), open }
+  const { diagnoses } = await lookedInto(text, ANY_TAG, eager)
+  expect(diagnoses).toEqual(['BEGIN takes the snapshot, before the first read'])
+})

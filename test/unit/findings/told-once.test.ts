@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
+import { type Lie, mistakenTarget, together, wrongCells } from '../campaign/lying-target.js'
+import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { lookingOn } from './looked-into.js'
+
+const two = twoDuckDBs('once')
+const lookedInto = lookingOn(two)
+const HONEST: Lie = () => undefined
+
+test('a NULL parameter that loses the rows is one cause, whatever its type', async () => {
+  const text = ['VARCHAR', 'UUID']
+    .map(
+      (type, at) => `-- @delivery extended\n-- @params ${type} NULL\nSELECT $1${', 1'.repeat(at)};`,
+    )
+    .join('\n')
+  const lie: Lie = (_sql, outcome, sent) =>
+    outcome.kind === 'rows' && sent?.params.some((one) => one.text === null)
+      ? { ...outcome, rows: [] }
+      : undefined
+  expect((await lookedInto(text, lie)).cases).toEqual(['SELECT $1'])
+})
+
+test('an error that needs a table is reduced once, and the same error of another clause again', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER, v VARCHAR);
+UPDATE t SET i = DEFAULT;
+UPDATE t SET v = DEFAULT WHERE i > 1 RETURNING i;
+DELETE FROM t WHERE true;`
+  const quoting = mistakenTarget(two.honest, (sql) => sql.replace(/DEFAULT|true/, '"$&"'))
+  const { cases } = await lookedInto(text, HONEST, quoting)
+  expect(cases.map((one) => one.split('; ')[1])).toEqual([
+    'UPDATE t SET c = DEFAULT',
+    'DELETE FROM t WHERE true',
+  ])
+})
+
+test('two unreadable cells of a row do not make a wrong value with another row', async () => {
+  const text = `SELECT b, DATE '2000-01-01' FROM (VALUES (true), (false)) x(b);`
+  const lie = together(
+    wrongCells('BOOLEAN', (cell) => (cell === 'true' ? 'not BOOLEAN: yes' : cell)),
+    wrongCells('DATE', () => 'not DATE: today'),
+    (_sql, one) => (one.kind === 'rows' ? { ...one, rows: one.rows.toReversed() } : undefined),
+  )
+  expect((await lookedInto(text, lie)).cases.toSorted()).toEqual([
+    "SELECT '2000-01-01'::DATE",
+    "SELECT 'true'::BOOLEAN",
+  ])
+})
+
+test('a lost offset is shown by an ordinary time, so that it does not explain a wrong 24:00', async () => {
+  const text = `SELECT '12:34:56+02'::TIMETZ;\nSELECT '24:00:00'::TIME;`
+  const lie = together(
+    wrongCells('TIME WITH TIME ZONE', (cell) =>
+      /^00.*\+00:00:00$/.test(cell) ? cell : 'not TIME WITH TIME ZONE: 00:00:00',
+    ),
+    wrongCells('TIME', (cell) => cell.replace(/^24/, '00')),
+  )
+  expect((await lookedInto(text, lie)).causes).toBe(2)
+})
+
+test('a wrong current_schema is blamed on the SET with which each session begins', async () => {
+  const deaf = mistakenTarget(two.honest, (sql) =>
+    sql.replace(/current_schema(?:\(\))?/, `'public' AS "$&"`),
+  )
+  expect((await lookedInto('SELECT current_schema();', HONEST, deaf)).diagnoses).toEqual([
+    'an earlier SET search_path has no effect',
+  ])
+})
+
+test('a wrong type modifier does not hide a wrong value in the same answer', async () => {
+  const type = { kind: 'pg', oid: 1700, modifier: 0 } as const
+  const modifier: Lie = (_sql, outcome) => {
+    if (outcome.kind !== 'rows') return undefined
+    const columns = outcome.columns.map((one) =>
+      one.type.kind === 'duckdb' && one.type.name === 'HUGEINT' ? { ...one, type } : one,
+    )
+    return { ...outcome, columns }
+  }
+  const lie = together(
+    modifier,
+    wrongCells('DATE', () => '1999-01-01'),
+  )
+  const { cases } = await lookedInto(`SELECT 1::HUGEINT, DATE '2000-01-01';`, lie)
+  expect(cases).toEqual(["SELECT '2000-01-01'::DATE", 'SELECT NULL::HUGEINT'])
+})
+
+test('the text of a list keeps only the elements that matter', async () => {
+  const lie = wrongCells('DATE[][]', (cell) => cell.replace('2024', '2025'))
+  const text = `SELECT '[NULL, [2001-01-01, 2002-02-02], [2024-01-01], []]'::DATE[][];`
+  expect((await lookedInto(text, lie)).cases).toEqual([`SELECT '[[2024-01-01]]'::DATE[][]`])
+})
+
+test('a cast that succeeds because a known write has changed its row is no second cause', async () => {
+  const text = `
+CREATE TABLE t (v VARCHAR); INSERT INTO t VALUES ('1'), ('lost');
+SELECT * FROM t; SELECT v::INTEGER FROM t;`
+  const losing = mistakenTarget(two.honest, (sql) =>
+    sql.replace(/^(INSERT.*), \('lost'\)/, "$1, ('2')"),
+  )
+  const other = text.replaceAll(/\bt\b/g, 'u').replace('SELECT * FROM u;', '')
+  const { causes } = await lookedInto(other + text, HONEST, losing, [differential, state])
+  expect(causes).toBe(1)
+})
+
+test('an empty text that becomes NULL before a real NULL is no wrong order', async () => {
+  const text = `
+-- @compare rows=ordered because k is unique
+SELECT v FROM (VALUES (1, ''), (2, 'a'), (3, NULL)) x(k, v) ORDER BY k;`
+  const lie = wrongCells('VARCHAR', (cell) => cell || null)
+  expect((await lookedInto(text, lie)).cases).toEqual(["SELECT ''"])
+})
+
+test('the smallest case of a wrong order keeps an ORDER BY', async () => {
+  const text = `
+CREATE TABLE t AS FROM (VALUES (1), (2)) x(k);
+-- @compare rows=ordered because k is unique
+SELECT k FROM t ORDER BY k;`
+  const lie: Lie = (sql, one) =>
+    one.kind === 'rows' && /FROM t\b/.test(sql)
+      ? { ...one, rows: one.rows.toReversed() }
+      : undefined
+  expect((await lookedInto(text, lie)).cases).toEqual([expect.stringContaining('ORDER BY')])
+})
