@@ -71,7 +71,7 @@ export const ENDPOINTS = {
   ),
 }
 
-/** A client writes the constraint behind its column. */
+/** Removes a primary key, whether it is a column constraint or a table constraint. */
 export function withoutKeys(sql: string): string {
   return statementKind(sql) === 'CREATE TABLE'
     ? sql.replace(/,\s*primary key\s*\([^()]*\)| primary key\b/gi, '')

@@ -54,7 +54,6 @@ type Features = ReadonlySet<string>
 const NOTHING: Features = new Set()
 const FLEETING: Features = new Set(['fleeting'])
 const ANY_WRITE = 'any write'
-const PLAIN_CHANGE = /^(?:statement:)?(?:UPDATE|DELETE|SET)$/
 
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
@@ -168,8 +167,7 @@ export class Causes {
       if (isOfTwo && family === OF_CONTENTS) this.explain(id, [BETWEEN_SESSIONS])
       const isStored = write !== undefined || key.kind === 'state'
       if (isStored && tellingIn(needs).length > 0) this.explain(id, [STORES_WRONG], needs)
-      if (write) this.explain(id, [write.look], write.needs)
-      if (write?.isByCount) this.explain(id, [ANY_WRITE])
+      if (write) this.explain(id, [write.look, write.isByCount && ANY_WRITE], write.needs)
     }
     // A node that misses plain writes, or misses writes at random, differs from the others after every long case.
     if (write?.isPlain || finding.status === 'flaky') this.explain(id, [divergenceOf(key)])
@@ -268,13 +266,8 @@ function writeOf({ write, reduction, case: { plan } }: FoundCase) {
   const needs = new Set([...all].filter((one) => isMinimal || !one.startsWith('delivery:')))
   const features = featuresOfCase(upToIt)
   const isPlain = tellingIn(features).length === 0
-  // Where a plain write goes wrong only after several others, the number of writes matters, and not their text.
-  const isByCount =
-    isPlain && isMinimal
-      ? write.stepIndex > 2
-      : reduction !== undefined &&
-        write.stepIndex > 5 &&
-        tellingIn(features).every((one) => PLAIN_CHANGE.test(one))
+  // Where a plain write goes wrong only after a CREATE TABLE and two more steps, the number of writes matters, and not their text.
+  const isByCount = isPlain && isMinimal && write.stepIndex > 2
   return { look: `write: ${kind}`, needs, features, isPlain, isByCount }
 }
 

@@ -364,7 +364,7 @@ export class Findings {
     return cause
   }
 
-  /** The known cause for which the wrong write of a finding has failed. An oracle that judges the subject alone sees only what follows. */
+  /** If rows are wrong because a write failed with a known error, the cause of that error. */
   private failedBefore({ trial, write }: Finding): string | undefined {
     if (!write) return undefined
     const comparing = this.options.oracles.filter((one) => !one.judgesSubjectAlone)

@@ -181,7 +181,7 @@ const WORDS: Readonly<Record<string, Words>> = {
   status: (finding) => {
     const hasFailed = stepOf(finding)?.subject.startsWith('error ')
     const how = finding.mismatch.summary.replace('the transaction is', 'it is')
-    return `drivers are told the wrong state of the transaction${hasFailed ? ' after an error' : ''}${atStatement(finding)}: ${how}`
+    return `the wrong transaction status is reported${hasFailed ? ' after an error' : ''}${atStatement(finding)}: ${how}`
   },
   tag: (finding) => {
     const [said = '', kinds] = changesOf(finding)
@@ -227,7 +227,7 @@ const WORDS: Readonly<Record<string, Words>> = {
   nodes: endState,
 }
 
-/** The summary of a wrong row. That of a smallest case loses its right cells, and the quotes around the text of an opaque type. */
+/** The summary of a wrong row. For a smallest case it shows only the wrong cells, and opaque values without quotes. */
 function wrongCellsOf({ mismatch: { summary }, reduced }: Headlined): string {
   const [, ...rows] = /^\((.*)\) became \((.*)\)$/s.exec(summary) ?? []
   const [ours, theirs] = rows.map((row) => row.split(' | '))
@@ -251,7 +251,10 @@ function changesOf({ sighting, shows = [] }: Headlined): readonly [string, reado
     return type ? `${type.kind}${type.isArray ? '[]' : ''}` : []
   })
   const name = [...new Set(names)].join(' or ') || withoutNumbers(pairs[0][1])
-  return [name, [...new Set(pairs.map(([right = '']) => right))]]
+  // A cause may also show as differences of other kinds.
+  const wordOf = (said = '') => said.split(' ', 1)[0]
+  const alike = pairs.filter(([, said]) => wordOf(said) === wordOf(pairs[0]?.[1]))
+  return [name, [...new Set(alike.map(([right = '']) => right))]]
 }
 
 /** `INSERT n n` is `INSERT`. */

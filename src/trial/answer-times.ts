@@ -23,31 +23,32 @@ export class AnswerTimes {
   private slowestMs = 0
   /** The texts that were not answered. */
   private readonly silent = new Set<string>()
-  /** Since the last answer: when the first request began, and when the latest one ended. */
-  private unanswered: { readonly fromMs: number; readonly toMs: number } | undefined
-  private answeredMs = Number.NEGATIVE_INFINITY
+  /** The time since the last answer during which a request was pending. */
+  private waitedMs = 0
+  private pending = 0
+  private changedMs = 0
 
   constructor(private readonly nowMs: () => number) {}
 
   /** How long the target has answered nobody, if that is much longer than any answer took. */
   get longSilenceMs(): number | undefined {
-    const { fromMs = 0, toMs = 0 } = this.unanswered ?? {}
-    const ms = toMs - fromMs
+    const ms = this.waitedMs
     return ms > Math.max(LONG_SILENCE_MS, this.slowestMs * SLOWER_MAX) ? ms : undefined
   }
 
   /** Waits for a request. Without `isAnswered`, its result does not show whether the target has answered. */
   async asked<T>(request: Promise<T>, isAnswered?: (result: T) => boolean): Promise<T> {
-    const startedMs = this.nowMs()
-    const result = await request.finally(() => {
-      const firstMs = Math.min(startedMs, this.unanswered?.fromMs ?? startedMs)
-      this.unanswered = { fromMs: Math.max(firstMs, this.answeredMs), toMs: this.nowMs() }
-    })
-    if (isAnswered?.(result)) {
-      this.unanswered = undefined
-      this.answeredMs = this.nowMs()
-    }
+    this.addPending(1)
+    const result = await request.finally(() => this.addPending(-1))
+    if (isAnswered?.(result)) this.waitedMs = 0
     return result
+  }
+
+  private addPending(count: number): void {
+    const nowMs = this.nowMs()
+    if (this.pending > 0) this.waitedMs += nowMs - this.changedMs
+    this.pending += count
+    this.changedMs = nowMs
   }
 
   async send(session: Session, statement: Statement, limits: Limits): Promise<Reply> {

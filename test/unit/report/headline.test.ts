@@ -318,7 +318,7 @@ test.each([
 test('a wrong status says that its statement has failed', () => {
   const step = { text: 'COMMIT', subject: 'error constraint' }
   expect(headline({ mismatch: 'status', summary: 'the transaction is open' }, step)).toBe(
-    'drivers are told the wrong state of the transaction after an error at COMMIT: it is open',
+    'the wrong transaction status is reported after an error at COMMIT: it is open',
   )
 })
 
@@ -335,5 +335,13 @@ test('a text that is cut off still says that it has several statements', () => {
   const text = `SELECT ${'1, '.repeat(30)}1; SELECT 2`
   expect(headline({ mismatch: 'hang' }, { text }, SMALLEST)).toContain(
     'at 2 statements in one text: ',
+  )
+})
+
+test('a wrong tag does not list differences of other kinds as statements', () => {
+  const sighting = { skeleton: '', types: [], shows: 'CREATE TABLE became BEGIN' }
+  const shows = ['UPDATE n became BEGIN', 'I (idle) became T (open)', 'BIGINT: another value']
+  expect(headline({ mismatch: 'tag' }, {}, { sighting, shows })).toBe(
+    'the command tag is BEGIN after CREATE TABLE, UPDATE',
   )
 })

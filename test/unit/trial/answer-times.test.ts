@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { AnswerTimes } from '../../../src/trial/answer-times.js'
 
-/** Each request takes so many seconds. Those in brackets are not answered. */
+/** Each number is the duration of a request in seconds. Requests in brackets get no answer. */
 async function silenceAfter(requests: string): Promise<number | undefined> {
   let nowMs = 0
   const times = new AnswerTimes(() => nowMs)
@@ -10,8 +10,8 @@ async function silenceAfter(requests: string): Promise<number | undefined> {
       nowMs += 1000 * Number(word.replaceAll(/\D/g, ''))
     })
     await times.asked(request, () => !word.startsWith('('))
+    nowMs += 60_000 // Idle time is no silence.
   }
-  nowMs += 60_000 // Nobody asks meanwhile.
   return times.longSilenceMs
 }
 
