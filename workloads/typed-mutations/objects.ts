@@ -6,7 +6,7 @@ import {
   sessionsIn,
   statement,
 } from '../../src/building-blocks.js'
-import { allIdle, ORDERED } from '../plan-state.js'
+import { ORDERED } from '../plan-state.js'
 import type { Language } from './language.js'
 import { type MutationPlanState, say } from './world.js'
 
@@ -97,9 +97,10 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     `INSERT INTO o${n} (b) VALUES (8)`,
     [`ALTER TABLE o${n} ALTER COLUMN a SET NOT NULL`, 'constraint'],
     `DELETE FROM o${n} WHERE a IS NULL`,
-    `ALTER TABLE o${n} ALTER COLUMN a SET NOT NULL`,
-    [`INSERT INTO o${n} (b) VALUES (8)`, 'constraint'],
-    `ALTER TABLE o${n} ALTER COLUMN a DROP NOT NULL`,
+    // Not `a`: DuckDB still sees its deleted NULL while any client has an older transaction open.
+    `ALTER TABLE o${n} ALTER COLUMN b SET NOT NULL`,
+    [`INSERT INTO o${n} (a) VALUES (8)`, 'constraint'],
+    `ALTER TABLE o${n} ALTER COLUMN b DROP NOT NULL`,
     `ALTER TABLE o${n} ADD COLUMN IF NOT EXISTS b ${inColumn('DOUBLE')}`,
     `ALTER TABLE o${n} RENAME TO oo${n}`,
     `SELECT a, b FROM oo${n} ${byAll(2)}`,
@@ -127,11 +128,7 @@ const ONLY_DUCKDB = new Set(['macro', 'generated-column'])
 
 function scriptsFor(world: MutationPlanState): readonly string[] {
   if (!world.language.isShared) return OBJECT_FEATURES
-  // DuckDB 1.5.6 refuses SET NOT NULL because of a deleted row as long as an older transaction is open.
-  const isQuiet = allIdle(world)
-  return OBJECT_FEATURES.filter(
-    (feature) => !ONLY_DUCKDB.has(feature) && (isQuiet || feature !== 'column-changed'),
-  )
+  return OBJECT_FEATURES.filter((feature) => !ONLY_DUCKDB.has(feature))
 }
 
 /** Creates an object of any kind, uses, changes and drops it. Later statements may read in another session. */

@@ -1,3 +1,4 @@
+import type { ExecutionObserver } from '../../execute/execute.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
@@ -12,6 +13,7 @@ import { differencesIn } from '../differences.js'
 import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { connectionFaultOf, nothingIn, valuesOf } from './connection-faults.js'
+import { OLDER_TRANSACTION, olderTransaction } from './older-transaction.js'
 
 /** A fault that the subject may have, and the plan with which the reference acts as if it had it. */
 interface Hypothesis {
@@ -19,6 +21,8 @@ interface Hypothesis {
   readonly plan: Plan
   /** The text of a BEGIN after which the subject reports no transaction. */
   readonly begin?: string
+  /** What happens on the reference beside the plan. */
+  readonly watch?: ExecutionObserver
 }
 
 /**
@@ -41,15 +45,17 @@ export async function diagnosisOf(
   const ofConnection: readonly Hypothesis[] = fault
     ? [{ ...fault, plan: fault.imitated(evidence.plan) }]
     : []
-  for (const { diagnosis, plan, begin } of [
+  const older = olderTransaction(evidence, settings)
+  for (const { diagnosis, plan, begin, watch } of [
     ...ofConnection,
+    ...(older ? [{ diagnosis: OLDER_TRANSACTION, plan: evidence.plan, watch: older }] : []),
     ...(await ofParameters(evidence.plan, subject, settings)),
     ...committingAtClose(evidence),
     ...snapshotAtBegin(evidence.plan),
     ...withoutEffect(evidence, found.mismatch),
   ]) {
     if (begin !== undefined && !(await isIgnored(begin, subject, settings))) continue
-    const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile }
+    const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile, watch }
     const history = await execute(plan, reference, side)
     // A fault that its own question has shown needs no more proof, and its errors may name what goldeneye has qualified.
     const isProven = diagnosis === fault?.diagnosis
@@ -57,6 +63,28 @@ export async function diagnosisOf(
       return diagnosis
   }
   return undefined
+}
+
+/**
+ * The subject's error, if the reference gives it only beside an older transaction. It proves nothing then, and on a busy server it
+ * comes and goes. Wrong rows are a fault even so.
+ */
+export async function errorByOtherClient(
+  found: FoundMismatch,
+  { reference, profile }: Sides,
+  settings: TrialSettings,
+): Promise<string | undefined> {
+  const { evidence } = found.trial
+  const { stepIndex = -1 } = found.mismatch
+  const watch = olderTransaction(evidence, settings)
+  if (!watch || errorIn(evidence.subject.records[stepIndex]) === undefined) return undefined
+  const side = { scope: settings.nextScope(), settings, oracles: [], profile, watch }
+  const history = await execute(evidence.plan, reference, side)
+  const [alone, beside] = [evidence.reference, history].map(({ records }) => errorIn(records[stepIndex]))
+  const isRefusal = history.records[stepIndex]?.outcomes.some(
+    (one) => one.kind === 'error' && ['transaction', 'constraint'].includes(one.errorClass),
+  )
+  return isRefusal && beside !== alone && hasSameError(history, found) ? beside : undefined
 }
 
 /** A server that searches the text for `begin` finds it in DuckLake's column `begin_snapshot`, and says so in the command tag. */

@@ -1,3 +1,4 @@
+import { errorByOtherClient } from './diagnosis.js'
 import { unrepeatedIn, unrepeatedInAny } from '../../judge/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
@@ -63,6 +64,8 @@ export async function steadyMismatch(
 ): Promise<SteadyMismatch> {
   const { evidence } = trial
   const { plan, reference } = evidence
+  const error = await errorByOtherClient({ trial, oracle, mismatch }, sides, options.settings)
+  if (error) return { doubt: `DuckDB gives the same error while another client's transaction is open: ${error}` }
   const again = await repetitions(evidence, sides, options)
   const unrepeated = unrepeatedBy(again, evidence, sides.profile)
   const judge = (subject: History, left: Unrepeated | undefined) =>

@@ -41,6 +41,7 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
       causes: new Set(record.causes).size,
       diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
       seen: record.unfollowed,
+      doubts: record.doubts,
       explained: record.explained,
       writes: record.findings.map(({ write }) => write && `${write.table}: ${write.summary}`),
       accepted: [...new Set(record.known.map(({ known }) => known.name))],

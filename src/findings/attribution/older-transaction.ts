@@ -1,0 +1,28 @@
+import type { Evidence } from '../../model/history.js'
+import { statementsOf } from '../../model/plan.js'
+import { isRead } from '../../sql/statement-kind.js'
+import type { ExecutionObserver } from '../../execute/execute.js'
+import { statement } from '../../model/statement.js'
+import type { Limits } from '../../model/target.js'
+
+export const OLDER_TRANSACTION = "as in DuckDB while another client's transaction is open"
+
+/** DuckDB starts a transaction at its first use of the database, and only one that has written blocks a CHECKPOINT. */
+const OPENING = ['BEGIN', 'CREATE TABLE goldeneye_older (i INTEGER)']
+
+/**
+ * Keeps a transaction open while a plan runs, as any client of a shared server may. DuckDB then keeps old versions of the plan's
+ * rows, and trips over them in CREATE INDEX and ALTER TABLE. The session ends with the plan's scope. Undefined if the
+ * plan only reads, or if the reference is a server on which the transaction would disturb others.
+ */
+export function olderTransaction({ plan, reference }: Evidence, limits: Limits): ExecutionObserver | undefined {
+  const isOwn = reference.target.profile === 'duckdb' && reference.target.address === 'in process'
+  if (!isOwn || statementsOf(plan).every(({ sql }) => isRead(sql))) return undefined
+  return {
+    before: async ({ target, scope, records }) => {
+      if (records.length > 0) return
+      const session = await target.open('any', scope)
+      for (const sql of OPENING) await session.send(statement(sql), limits)
+    },
+  }
+}
