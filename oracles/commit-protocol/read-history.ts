@@ -138,8 +138,11 @@ class Reader {
     const because = transaction.failed?.failure
     // Without a status, only an error of DuckDB is known to abort a transaction. The server may have errors of its own.
     const isGuess = this.isStatusUntold && /^(?:internal|other)$/.test(because?.errorClass ?? '')
-    if (because && !isGuess && status === 'I' && tag === 'COMMIT')
-      this.hollow.push({ stepIndex, because, tag })
+    if (isGuess && tag !== 'ROLLBACK') {
+      this.end(session, { kind: 'unknown', stepIndex })
+      return
+    }
+    if (because && status === 'I' && tag === 'COMMIT') this.hollow.push({ stepIndex, because, tag })
     this.acknowledged(session, stepIndex, warning)
   }
 
@@ -203,7 +206,7 @@ class Reader {
     if (isCatalogCopy(statement)) this.copies.push({ stepIndex, failure })
     if (!transaction) return
     const isAlive = this.isStatusUntold ? COMPILER.has(failure.errorClass) : status === 'T'
-    if (isProbe(sql) && !this.isStatusUntold)
+    if (isProbe(sql) && !this.isStatusUntold && status !== undefined)
       this.probes.push({ stepIndex, failure, isTransactionAlive: isAlive })
     // An error after which the transaction stays open, such as a compile error in DuckDB, does not end the attempt.
     if (isAlive || transaction.failed) return

@@ -2,8 +2,10 @@ import {
   type Column,
   type DeclaredType,
   type Rows,
+  sentText,
   wireCanonical,
 } from '../../src/building-blocks.js'
+import { typeText } from './columns.js'
 
 export type CellReader = (cell: string) => string
 
@@ -13,13 +15,20 @@ export type CellReaders = readonly [left: CellReader, right: CellReader] | undef
 /** Text is compared with binary by value, if the binary form of the column's type is known. */
 export function cellReaders(left: Rows, right: Rows, at: number): CellReaders {
   const [one, other] = [formatOf(left.columns[at]), formatOf(right.columns[at])]
-  if (one === other) return one === 'binary' ? [hexOf, hexOf] : [asIs, asIs]
+  if (one === other)
+    return one === 'binary' ? [hexOf, hexOf] : textReaders(left.columns[at], right.columns[at])
   const type = left.columns[at]?.type
   if (type?.kind !== 'pg') return [asIs, asIs]
   const readers = [valueIn({ ...type, format: one }), valueIn({ ...type, format: other })] as const
   return isKnown(left, at, readers[0]) && isKnown(right, at, readers[1])
     ? [spoken(readers[0]), spoken(readers[1])]
     : undefined
+}
+
+/** The rows of a COPY have no types, so the same bytes may have been decoded in another way. */
+function textReaders(left: Column | undefined, right: Column | undefined): CellReaders {
+  if (!left || !right || typeText(left.type) === typeText(right.type)) return [asIs, asIs]
+  return [(cell) => sentText(cell, left.type), (cell) => sentText(cell, right.type)]
 }
 
 type ValueReader = (cell: string) => string | undefined

@@ -26,6 +26,7 @@ import {
   type Look,
   mannerOf,
   OF_CONTENTS,
+  OPERATION,
   STORES_WRONG,
   selectsValue,
   silenceOf,
@@ -188,10 +189,11 @@ export class Causes {
     this.explain(id, [kind])
   }
 
-  /** An earlier cause that needed all of these features, and more. A single one is too often there by chance. */
+  /** An earlier cause that needed all of these features, and more. A single clause or type is too often there by chance. */
   private narrower(look: Look, features: Features): string | undefined {
     const telling = new Set(tellingIn(features))
-    const rules = (look && telling.size > 1 && this.rules.get(look)) || []
+    const isEnough = telling.size > 1 || [...telling].some((one) => OPERATION.test(one))
+    const rules = (look && isEnough && this.rules.get(look)) || []
     return rules.find(({ needs }) => !needs.has(UNREDUCED) && isAllIn(telling, needs))?.id
   }
 

@@ -181,13 +181,13 @@ class Search {
 
   /**
    * For an oracle that compares several ways to send one statement: an answer that is known to be wrong differs from all the others.
-   * That is the same difference if it has the same kind, or that answer breaks the protocol, and it disappears once those answers
+   * That is the same difference if it has the same kind, or that answer breaks the protocol or has a wrong type, and it disappears once those answers
    * are no longer compared. Returns the evidence without these comparisons.
    */
   private seenByOthers(evidence: Evidence, mismatch: Mismatch): Evidence | undefined {
     if (!this.oracle.judgesSubjectAlone) return undefined
     const steps = this.before
-      .filter((one) => [mismatch.mismatch, 'protocol'].includes(one.key.kind))
+      .filter((one) => [mismatch.mismatch, 'protocol', 'type'].includes(one.key.kind))
       .flatMap((one) => one.mismatch.stepIndex ?? [])
     const without = { ...evidence, plan: steps.reduce(withoutName, evidence.plan) }
     return isSame(this.judge(without), mismatch) ? undefined : without

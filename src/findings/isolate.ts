@@ -8,6 +8,7 @@ import type { FoundMismatch } from './identity/signature.js'
 import type { Investigation } from './investigate/investigate.js'
 import { maskedOracle } from './masks/masked-oracle.js'
 import type { WaitingDifference } from './queue.js'
+import { unanswered } from './unanswered.js'
 
 export interface LookPlace {
   readonly sides: Sides
@@ -71,7 +72,10 @@ function blindTo(
   { investigation: { oracles } }: LookPlace,
 ): Isolated {
   const { oracle, mismatch } = sought
-  const blind = oracles.map((one) => maskedOracle(one, others, sought))
+  // Of goldeneye's own statements only the lost answer is recorded, so no mask knows what else differs in them.
+  const blind = (oracle === unanswered ? [oracle] : oracles).map((one) =>
+    maskedOracle(one, others, sought),
+  )
   const same = blind.find(({ name }) => name === oracle.name) ?? oracle
   return { trial, oracle: same, mismatch, oracles: blind }
 }

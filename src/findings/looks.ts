@@ -2,17 +2,19 @@ import { CLOSES_ALL } from '../judge/outage.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
+import { RAW_BYTES } from '../report/headline.js'
+import { isOfOneValue } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
 import { CONNECTION_FAULTS } from './attribution/connection-faults.js'
+import { EXECUTED_TWICE } from './attribution/diagnosis.js'
 import { UNSENT } from './attribution/votes.js'
 import {
   constantFault,
   type DifferenceKey,
   isOfAnyStatement,
-  isOfOneValue,
   symptomOf,
 } from './identity/difference-key.js'
-import { RAW_BYTES } from './identity/difference-pattern.js'
+import { withoutStrayBytes } from './identity/difference-pattern.js'
 import { isUnanswered } from './unanswered.js'
 
 /** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
@@ -38,7 +40,9 @@ export function upstreamOf(
   { kind, shows }: DifferenceKey,
   isMinimal: boolean,
 ): readonly Look[] {
-  const hasSeveral = statementsOf(plan).some(({ sql }) => splitStatements(sql).length > 1)
+  const hasSeveral = statementsOf(plan).some(
+    ({ sql, delivery }) => delivery !== 'pipeline' && splitStatements(sql).length > 1,
+  )
   return [
     hasSeveral && constantFault({ kind: 'outcome', shows: 'nothing where done was right' }),
     kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
@@ -109,7 +113,7 @@ export function computedOf(key: DifferenceKey, features: ReadonlySet<string>): L
   return isOfResult && computed.length > 0 && `computed: ${computed.toSorted().join(' ')}`
 }
 
-const OPERATION = /^(?:function:|operator:|(?:IS|IN|BETWEEN|I?LIKE|SIMILAR|GLOB)$)/
+export const OPERATION = /^(?:function:|operator:|(?:IS|IN|BETWEEN|I?LIKE|SIMILAR|GLOB)$)/
 
 /** The family, for rules that hold without a reduction. What is graver than a wrong value is always looked into. */
 export function atSight(key: DifferenceKey): Look {
@@ -161,9 +165,11 @@ export function behindClientsOf({ clients }: Plan, key: DifferenceKey): readonly
     key.oracle === OUTAGE_ORACLE ||
     isOfAnyStatement(key) ||
     AFTER_FAULT.test(key.shows)
-  if (!clients || (isOwn && key.shows !== CLOSES_ALL)) return []
+  if (!clients) return []
+  const twice = key.kind === 'double-commit' && EXECUTED_TWICE
+  if (isOwn && key.shows !== CLOSES_ALL) return [twice]
   const ofContents = familyOf(key) === OF_CONTENTS && BETWEEN_SESSIONS
-  return [ofContents, ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis)]
+  return [twice, ofContents, ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis)]
 }
 
 const AFTER_FAULT = /^\S+ after /
@@ -201,11 +207,11 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
     const how = shows.replace(/^U\w*INT\w*\b.*: sign$/, 'wrapped').replace(/^.*: /, '')
     return !VAGUE.test(how) && how
   },
-  // A row with one wrong length is unreadable in whichever way its other bytes make it. NoData describes a statement without rows.
+  // NoData describes a statement without rows.
   protocol: ({ shows }) =>
-    MISCOUNTED.test(shows)
-      ? 'a wrong length'
-      : shows.replace("'n'", "'T'").replace(DESCRIBED_AS_BINARY, 'described as binary'),
+    withoutStrayBytes(shows)
+      .replace("'n'", "'T'")
+      .replace(DESCRIBED_AS_BINARY, 'described as binary'),
   // In a text of several statements, `shows` may be of another one than that with the error.
   'error-class': ({ fault }) => fault,
   // Several oracles notice that an error aborts its transaction, each in its own words.
@@ -215,9 +221,6 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
 /** A NULL or a string has the same bytes in both formats, so one wrong description shows in two ways. */
 const DESCRIBED_AS_BINARY = /^results (?:are described as|come in) binary.*/
 
-const MISCOUNTED =
-  /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length|^no message has/
-
 const VAGUE = /^(?:another|misread|NULL became|.* became no value|a value became NULL)/
 
 /** What a server does wrong with values of more types than this one, or with all of this type. Most needs a value that is only selected. */
@@ -226,7 +229,7 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
   const isBinary = (isAsked || fault?.startsWith('bytes ')) && shows.endsWith('no value')
   const binary = isBinary && 'unreadable in binary'
-  const raw = (AS_BYTES.test(shows) || fault === RAW_BYTES || RAW.test(fault ?? '')) && RAW_BYTES
+  const raw = (AS_BYTES.test(shows) || fault === RAW_BYTES) && RAW_BYTES
   if (!selectsValue(plan, key)) return [binary]
   if (isUnsent(plan, key)) return [unsent(plan, key)]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
@@ -239,12 +242,10 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
 
 const AS_BYTES = /not UTF-8$|described as text and come as binary$/
 
-/** No text of a value begins with a control character, also not in a list. */
-const RAW = /^\W?\p{Cc}/u
-
-/** A server has one way to fail at what it cannot send. It may have another for prepared statements, and for COPY. */
+/** A server has one way to fail at what it cannot send. It may have another for prepared statements, for COPY, and for a parameter that it cannot read. */
 function unsent(plan: Plan, { kind }: DifferenceKey): Look {
-  return `unsent: ${kind} ${deliveryOf(plan)}`
+  const isBound = statementsOf(plan).at(-1)?.params.length
+  return `unsent: ${kind} ${isBound ? 'parameter' : deliveryOf(plan)}`
 }
 
 function deliveryOf(plan: Plan): string | undefined {

@@ -1,5 +1,6 @@
 import { aroundChange, clip } from '../model/clip.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
+import { isOfOneValue } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { pgTypeOf } from '../types/sql-types.js'
@@ -15,6 +16,11 @@ const CHANGED_LENGTH_MAX = 30
 const NAMES_MAX = 4
 /** The wrong value comes after its types, and must still fit. */
 const TYPES_LENGTH_MAX = 45
+
+/** Values of `fault` in a sighting that have words of their own. */
+export const RAW_BYTES = 'raw bytes as text'
+export const UNQUOTED = 'elements without quotes'
+export const GOES_ON = 'answers after an error'
 
 /** These judge a promise and compare no answers, so their summary says what a client suffers. */
 const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
@@ -128,6 +134,10 @@ const WORDS: Readonly<Record<string, Words>> = {
     const named = (one: string) =>
       one === 'LIST' && one === type && sighting?.types.length === 1 ? sighting.types.join() : one
     const types = listed([...new Set([type, ...typesIn(alike)])].map(named), TYPES_LENGTH_MAX)
+    if (sighting?.fault === RAW_BYTES)
+      return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
+    if (sighting?.fault === UNQUOTED)
+      return `an element of an array is sent without the quotes that it needs: ${summary}${atStatement(finding)}`
     // One cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`.
     const halves = sighting?.types.map((one) => summary.slice(1).split(`) became (not ${one}`))
     const [right = '', rest = ''] =
@@ -214,12 +224,14 @@ const WORDS: Readonly<Record<string, Words>> = {
       return 'COPY FROM STDIN loads nothing: the endpoint ends the command before a client can send its rows'
     if (summary.includes('COPY TO STDOUT that has not begun'))
       return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
-    if (summary.includes("type '2' has no place"))
-      return 'after an error in a prepared statement, the endpoint goes on answering, and drivers lose track'
+    if (finding.sighting?.fault === GOES_ON)
+      return `the endpoint goes on answering after an error, where only ReadyForQuery is due, and drivers lose track${atStatement(finding)}`
     const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
     if (summary.includes("type 'Z' has no place") && before?.delivery?.includes('fetch='))
       return `a ReadyForQuery comes in place of the next answer${afterStep(before)}`
     const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
+    if (summary.includes('no message has the type'))
+      return `a message has a wrong length, or stray bytes follow it, in the answer to ${asked}`
     const due = /; \w+ is not answered$/.exec(subject) ?? ''
     return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}${due}`
   },
@@ -301,9 +313,10 @@ function atStatement(finding: Headlined): string {
   const before = (isPlain || isLater) && historyOf(finding)
   const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const { length } = finding.reduced?.minimal ? splitStatements(text) : []
-  // The end of a long text is cut off, and with it what the case needs.
   const count =
-    length > 1 && text.length > STATEMENT_LENGTH_MAX ? `${length} statements in one text: ` : ''
+    length > 1 && !stepOf(finding)?.delivery?.startsWith('pipeline')
+      ? `${length} statements in one text: `
+      : ''
   const again = isRepeated(finding) ? 'a repeated ' : ''
   const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
   return shown
@@ -335,7 +348,7 @@ function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
 
 /** The types that the finding is about, where other findings have the same cause. */
 function typesOf({ sighting, shows = [] }: Headlined): readonly string[] {
-  const others = /\b(?:FROM|WHERE)\b|\? /.test(sighting?.skeleton ?? '') ? [] : typesIn(shows)
+  const others = sighting && isOfOneValue(sighting) ? typesIn(shows) : []
   return others.length === 0 ? [] : [...new Set([...(sighting?.types ?? []), ...others])]
 }
 

@@ -1,6 +1,7 @@
-import type { Outcome } from '../model/outcome.js'
+import type { Outcome, Rows } from '../model/outcome.js'
 import type { StateReport, StateUnavailable } from '../model/state.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
+import { sentText } from '../values/postgres/cell-encoding.js'
 import { type CatalogEntry, catalogEntries, catalogQuery, macroQuery } from './catalog-query.js'
 import { rowText, type StoredColumn } from './row-text.js'
 
@@ -38,7 +39,7 @@ export async function readState(
 ): Promise<StateReport | StateUnavailable> {
   const catalog = await run(catalogQuery(schema) + (mayHaveMacros ? macroQuery(schema) : ''))
   if (catalog.kind !== 'rows') return unavailable(node, 'the catalog could not be read', catalog)
-  const all = catalogEntries(catalog.rows)
+  const all = catalogEntries(asTexts(catalog))
   const stored = new Map(all.flatMap((one) => (one.columns ? [[placeOf(one), one.columns]] : [])))
   const tables = all
     .filter((entry) => entry.kind === 'table')
@@ -108,4 +109,11 @@ function whyOf(outcome: Outcome): string {
   if (outcome.kind === 'error') return outcome.message
   if (outcome.kind === 'violation') return outcome.what
   return outcome.kind === 'unknown' ? outcome.detail : ''
+}
+
+/** All columns are texts, whatever types the endpoint gives them. */
+function asTexts({ columns, rows }: Rows): Rows['rows'] {
+  return rows.map((row) =>
+    columns.map(({ type }, at) => (row[at] ? sentText(row[at], type) : (row[at] ?? null))),
+  )
 }

@@ -2,8 +2,8 @@ import type { ExecutionObserver } from '../../execute/execute.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
-import { type Parameter, statement } from '../../model/statement.js'
-import type { Target } from '../../model/target.js'
+import { type Parameter, type Statement, statement } from '../../model/statement.js'
+import type { Limits, Target } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -19,8 +19,11 @@ import { OLDER_TRANSACTION, olderTransaction } from './older-transaction.js'
 interface Hypothesis {
   readonly diagnosis: string
   readonly plan: Plan
-  /** The text of a BEGIN after which the subject reports no transaction. */
-  readonly begin?: string
+  /** Where another fault gives the same answer: a question to the subject, and whether its values show this one. */
+  readonly proof?: {
+    readonly question: Plan
+    readonly holds: (values: readonly (string | undefined)[]) => boolean
+  }
   /** What happens on the reference beside the plan. */
   readonly watch?: ExecutionObserver
 }
@@ -46,15 +49,16 @@ export async function diagnosisOf(
     ? [{ ...fault, plan: fault.imitated(evidence.plan) }]
     : []
   const older = olderTransaction(evidence, settings)
-  for (const { diagnosis, plan, begin, watch } of [
+  for (const { diagnosis, plan, proof, watch } of [
     ...ofConnection,
     ...(older ? [{ diagnosis: OLDER_TRANSACTION, plan: evidence.plan, watch: older }] : []),
     ...(await ofParameters(evidence.plan, subject, settings)),
+    ...executedTwice(evidence.plan, settings),
     ...committingAtClose(evidence),
     ...snapshotAtBegin(evidence.plan),
     ...withoutEffect(evidence, found.mismatch),
   ]) {
-    if (begin !== undefined && !(await isIgnored(begin, subject, settings))) continue
+    if (proof && !proof.holds(await valuesOf(proof.question, subject, settings))) continue
     const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile, watch }
     const history = await execute(plan, reference, side)
     // A fault that its own question has shown needs no more proof, and its errors may name what goldeneye has qualified.
@@ -80,7 +84,9 @@ export async function errorByOtherClient(
   if (!watch || errorIn(evidence.subject.records[stepIndex]) === undefined) return undefined
   const side = { scope: settings.nextScope(), settings, oracles: [], profile, watch }
   const history = await execute(evidence.plan, reference, side)
-  const [alone, beside] = [evidence.reference, history].map(({ records }) => errorIn(records[stepIndex]))
+  const [alone, beside] = [evidence.reference, history].map(({ records }) =>
+    errorIn(records[stepIndex]),
+  )
   const isRefusal = history.records[stepIndex]?.outcomes.some(
     (one) => one.kind === 'error' && ['transaction', 'constraint'].includes(one.errorClass),
   )
@@ -167,18 +173,41 @@ async function ofParameters(
 }
 
 /** Some servers report no transaction and have one. Outside of one, each statement has another number. */
-async function isIgnored(
-  begin: string,
-  subject: Target,
-  settings: TrialSettings,
-): Promise<boolean> {
+function isIgnored(begin: string): Hypothesis['proof'] {
   const number = ['a', 'SELECT txid_current()'] as const
-  const [one, other] = await valuesOf(
-    planOfSessions([['a', begin], number, number]),
-    subject,
-    settings,
-  )
-  return one !== other
+  const question = planOfSessions([['a', begin], number, number])
+  return { question, holds: ([one, other]) => one !== other }
+}
+
+export const EXECUTED_TWICE = 'a prepared statement is executed twice'
+
+/** A server may execute a statement to describe its columns, and again for its rows. */
+function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[] {
+  const isMeant = ({ sql, delivery }: Statement) =>
+    delivery !== 'simple' && /^(?:INSERT|UPDATE|DELETE|MERGE)$/.test(statementKind(sql))
+  const at = plan.steps.findLastIndex((one) => one.kind === 'statement' && isMeant(one.statement))
+  const step = plan.steps[at]
+  if (step?.kind !== 'statement') return []
+  const { sql, delivery } = step.statement
+  const insert = `INSERT INTO t VALUES (1)${/\bRETURNING\b/i.test(sql) ? ' RETURNING i' : ''}`
+  const question = planOfStatements([
+    statement('CREATE TABLE t (i INTEGER)'),
+    statement(insert, { delivery }),
+    statement('SELECT count(*) FROM t'),
+  ])
+  const watch: ExecutionObserver = {
+    before: async ({ records, sessions }) => {
+      if (records.length === at) await sessions.get(step.session)?.send(step.statement, limits)
+    },
+  }
+  return [
+    {
+      diagnosis: EXECUTED_TWICE,
+      plan,
+      watch,
+      proof: { question, holds: ([count]) => count === '2' },
+    },
+  ]
 }
 
 /** A smallest case has fewer. One that has more was not reduced to its end. */
@@ -215,7 +244,7 @@ function withoutEffect(
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
       const diagnosis = `${isSecond ? 'a second' : 'an earlier'} ${name} has no effect`
       const steps = plan.steps.with(at, nothingIn(session))
-      return { diagnosis, plan: { ...plan, steps }, begin: isIdle ? sql : undefined }
+      return { diagnosis, plan: { ...plan, steps }, proof: isIdle ? isIgnored(sql) : undefined }
     })
 }
 

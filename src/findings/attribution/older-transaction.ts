@@ -1,9 +1,9 @@
+import type { ExecutionObserver } from '../../execute/execute.js'
 import type { Evidence } from '../../model/history.js'
 import { statementsOf } from '../../model/plan.js'
-import { isRead } from '../../sql/statement-kind.js'
-import type { ExecutionObserver } from '../../execute/execute.js'
 import { statement } from '../../model/statement.js'
 import type { Limits } from '../../model/target.js'
+import { isRead } from '../../sql/statement-kind.js'
 
 export const OLDER_TRANSACTION = "as in DuckDB while another client's transaction is open"
 
@@ -15,7 +15,10 @@ const OPENING = ['BEGIN', 'CREATE TABLE goldeneye_older (i INTEGER)']
  * rows, and trips over them in CREATE INDEX and ALTER TABLE. The session ends with the plan's scope. Undefined if the
  * plan only reads, or if the reference is a server on which the transaction would disturb others.
  */
-export function olderTransaction({ plan, reference }: Evidence, limits: Limits): ExecutionObserver | undefined {
+export function olderTransaction(
+  { plan, reference }: Evidence,
+  limits: Limits,
+): ExecutionObserver | undefined {
   const isOwn = reference.target.profile === 'duckdb' && reference.target.address === 'in process'
   if (!isOwn || statementsOf(plan).every(({ sql }) => isRead(sql))) return undefined
   return {

@@ -1,4 +1,3 @@
-import { errorByOtherClient } from './diagnosis.js'
 import { unrepeatedIn, unrepeatedInAny } from '../../judge/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
@@ -6,6 +5,7 @@ import type { Target } from '../../model/target.js'
 import { mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { execute, judged, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
+import { errorByOtherClient } from './diagnosis.js'
 
 /** A reference with other settings that must not change the answer to any statement. */
 export interface ReferenceVariant {
@@ -65,7 +65,10 @@ export async function steadyMismatch(
   const { evidence } = trial
   const { plan, reference } = evidence
   const error = await errorByOtherClient({ trial, oracle, mismatch }, sides, options.settings)
-  if (error) return { doubt: `DuckDB gives the same error while another client's transaction is open: ${error}` }
+  if (error)
+    return {
+      doubt: `DuckDB gives the same error while another client's transaction is open: ${error}`,
+    }
   const again = await repetitions(evidence, sides, options)
   const unrepeated = unrepeatedBy(again, evidence, sides.profile)
   const judge = (subject: History, left: Unrepeated | undefined) =>

@@ -147,16 +147,6 @@ export function isOfReporting(key: DifferenceKey): boolean {
   return isOfAnyStatement(key) || kind === 'status' || kind === 'affected-rows'
 }
 
-/** Whether its statement only selects a value, or a list of it, and computes nothing but a sign. */
-export function isOfOneValue({ skeleton, types, uses = [] }: DifferenceKey): boolean {
-  const [, value] = /^SELECT (?:(?:\*|\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []
-  const isPlain = types.length === 1 && uses.every((use) => use === '-' || use === 'list')
-  return isPlain && value !== undefined && !COMPUTES.test(value)
-}
-
-const COMPUTES =
-  /;|\), \(|\b(?:SELECT|FROM|JOIN|UNION ALL|WHERE|HAVING|BY|LIMIT|OFFSET|DISTINCT|CASE|IS|IN|BETWEEN|I?LIKE|NOT|AND|OR)\b/
-
 /** What a difference looks like, whatever its statement, and whichever oracle has noticed it. */
 export function symptomOf({ kind, shows }: DifferenceKey): string {
   return JSON.stringify([kind, withUnreadAsRows(shows)])

@@ -5,7 +5,9 @@ import type { Evidence } from '../../model/history.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
-import { type DuckType, parseDuckType } from '../../types/duck-type.js'
+import { GOES_ON, RAW_BYTES, UNQUOTED } from '../../report/headline.js'
+import { type DuckType, parseDuckType, typeKey } from '../../types/duck-type.js'
+import { isTextual } from '../../types/opaque-types.js'
 import { structText } from '../../values/canonical.js'
 import {
   CANONICAL_FOLD,
@@ -14,6 +16,7 @@ import {
 } from '../../values/canonical-tree.js'
 import { END_LOST, valueDifferenceOf } from '../../values/compare/value-difference.js'
 import { unreadable } from '../../values/postgres/column-reader.js'
+import { textReader } from '../../values/postgres/from-pg-text.js'
 import { evidenceOf } from './seen-in.js'
 import { sizeLimit } from './size-limit.js'
 
@@ -44,11 +47,7 @@ export function differencePattern(
     case 'value':
       return mannerIn(evidence, mismatch, types) ?? plain('another value')
     case 'protocol':
-      return {
-        ...plain(violationIn(evidence, mismatch)?.what ?? mismatch.summary),
-        // The format that came, whichever was asked for or described.
-        ...(FORMATS.has(mismatch.subject) && { fault: mismatch.subject }),
-      }
+      return brokenProtocol(evidence, mismatch)
     case 'type':
       return { how: typesText(evidence, mismatch), inside: [] }
     case 'server-report':
@@ -99,6 +98,14 @@ function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
 export function differencePatternText({ how, type, inside }: DifferencePattern): string {
   const place = inside.map((container) => ` in ${container}`).join('')
   return type === undefined ? how : `${type}${place}: ${how}`
+}
+
+const MISCOUNTED =
+  /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length|^no message has/
+
+/** A row with one wrong length is unreadable in whichever way its other bytes make it. */
+export function withoutStrayBytes(pattern: string): string {
+  return MISCOUNTED.test(pattern) ? 'a wrong length' : pattern
 }
 
 /** Replaces numbers by `n`, except in names such as UTF-8. */
@@ -155,7 +162,9 @@ const BY_NAME: CanonicalValueFold = {
 }
 
 const NUL = '\\u0000'
-export const RAW_BYTES = 'raw bytes as text'
+
+/** No text of a value begins with a control character, also not in a list. The byte ff is in no UTF-8. */
+const RAW = /^\W?[\p{Cc}\xff]/u
 
 function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => foldCanonical(cell, type, BY_NAME))
@@ -163,12 +172,29 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   // Any text is a value of an opaque type, so no reader refuses these.
   if (subject?.startsWith('?"') && subject.includes(NUL) && !reference?.includes(NUL))
     return RAW_BYTES
+  if (isUnquoted({ reference, subject }, type)) return UNQUOTED
   const text = unreadable(subject ?? '', type)
+  if (RAW.test(text ?? '')) return RAW_BYTES
   // Nested values as JSON or as DuckDB prints them, whatever is inside.
   if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return 'JSON'
   const shape = text?.replaceAll(NUMBER, 'n')
   // A bare number is the wrong text of many types, each for a reason of its own.
   return shape === 'n' ? undefined : shape
+}
+
+/** Whether a list came as its elements between braces, although some need quotes. Clients then lose, split or change these. */
+function isUnquoted({ reference, subject }: DifferingCell, type: DuckType): boolean {
+  if (type.id !== 'LIST' || reference === null || subject === null) return false
+  // Such a list is compared by its text.
+  if (isTextual(type)) return reference.replace(/^\?"\[(.*)\]"$/s, '?"{$1}"') === subject
+  const text = typeKey(type.child) === 'VARCHAR' && foldCanonical(reference, type, WITHOUT_QUOTES)
+  return !!text && (text === unreadable(subject, type) || textReader(type)(text) === subject)
+}
+
+const WITHOUT_QUOTES: CanonicalValueFold = {
+  ...CANONICAL_FOLD,
+  element: (cell) => cell ?? 'NULL',
+  list: (elements) => `{${elements.join()}}`,
 }
 
 function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly number[] {
@@ -181,9 +207,15 @@ function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly n
   return others.filter((at) => at !== stepIndex && nameAt(at) === name)
 }
 
-function violationIn(evidence: Evidence, mismatch: Mismatch): Violation | undefined {
+function brokenProtocol(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const outcomes = answersAt(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
-  return outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
+  const violation = outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
+  const pattern = plain(violation?.what ?? mismatch.summary)
+  // The format that came, whichever was asked for or described.
+  if (FORMATS.has(mismatch.subject)) return { ...pattern, fault: mismatch.subject }
+  const before =
+    violation?.what.endsWith('has no place here') && outcomes[outcomes.indexOf(violation) - 1]
+  return before && before.kind === 'error' ? { ...pattern, fault: GOES_ON } : pattern
 }
 
 /**

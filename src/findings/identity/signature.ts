@@ -7,7 +7,12 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
-import { answerKind, differencePattern, differencePatternText } from './difference-pattern.js'
+import {
+  answerKind,
+  differencePattern,
+  differencePatternText,
+  withoutStrayBytes,
+} from './difference-pattern.js'
 import { messageTemplate } from './message-template.js'
 
 export interface FoundMismatch {
@@ -87,7 +92,8 @@ function differsFrom(
     mismatch.mismatch !== signature.mismatch ||
     !isPartOf(verbsAt(mismatch, evidence.plan), signature.verbs) ||
     answersOf(mismatch, evidence).join() !== signature.answers.join() ||
-    patternOf(mismatch, evidence, signature.types) !== signature.pattern ||
+    withoutStrayBytes(patternOf(mismatch, evidence, signature.types)) !==
+      withoutStrayBytes(signature.pattern) ||
     failsAnew(evidence.plan, evidence.reference, signature) !== undefined
   )
 }

@@ -1,9 +1,12 @@
 import { typeName } from '../../judge/describe.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
-import { isAsciiType } from '../../types/sql-types.js'
+import { isFittingOid } from '../../types/fitting-oid.js'
+import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 import { withoutTags } from '../../values/canonical.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
+import { sentText } from '../../values/postgres/cell-encoding.js'
+import { binaryReader } from '../../values/postgres/from-pg-binary.js'
 import { textReader } from '../../values/postgres/from-pg-text.js'
 import { DecodeError, duckTypeOfOid, wireCanonical } from '../../values/postgres/wire-canonical.js'
 
@@ -17,21 +20,31 @@ export function retyped(reference: Rows, subject: Rows, index: number): Rows {
   if (!wanted || !told) return subject
   const same = valuesByForm(reference.rows, index, wanted)
   const mark = (cell: string) => `not ${typeName(wanted.type)}: ${cell}`
+  const isBinary = told.type.kind === 'pg' && told.type.format === 'binary'
+  const readers = isBinary ? rightReaders(wanted) : []
   const rows = subject.rows.map((row: Row): Row => {
     const sent = row[index] ?? null
     if (sent === null) return row
-    const cell = isReadAsBytes(told) ? Buffer.from(sent, 'latin1').toString('utf8') : sent
+    const cell = isBinary ? sent : sentText(sent, told.type)
     const read = asWanted(cell, wanted)
-    const forms = [`text ${read}`, ...formsOf(canonical(cell, told), told)]
+    const forms = [
+      `text ${read}`,
+      ...formsOf(canonical(cell, told), told),
+      ...readers.flatMap((one) => one(cell) ?? []).map((value) => `text ${withoutTags(value)}`),
+    ]
     const found = forms.map((form) => same.get(form))
     return row.with(index, found.find((value) => value !== undefined) ?? read ?? mark(cell))
   })
   return { ...subject, columns: subject.columns.with(index, { ...told, type: wanted.type }), rows }
 }
 
-/** A text under the OID of a number was read with a character for each byte. */
-function isReadAsBytes({ type }: Column): boolean {
-  return type.kind === 'pg' && type.format !== 'binary' && isAsciiType(type.oid)
+/** Under a wrong OID, binary may still have the layout of a right one. */
+function rightReaders({ type }: Column) {
+  if (type.kind !== 'duckdb') return []
+  const wanted = parseDuckType(type.name)
+  return [...Object.values(OID), ...ARRAY_OIDS]
+    .filter((oid) => isFittingOid(wanted, oid))
+    .map((oid) => binaryReader(wanted, oid))
 }
 
 /** The cell read as the reference's type: under the OID of text, PostgreSQL's `t` is still a BOOLEAN. */

@@ -1,5 +1,6 @@
 import type { Cell, DeclaredType, Rows } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
+import { sentBytes, sentText } from '../../values/postgres/cell-encoding.js'
 import { cellDecoder } from '../../values/postgres/column-reader.js'
 
 /** Gives a column the other format, text or binary, if more of its cells are right in that one, or only there all are readable. */
@@ -11,7 +12,7 @@ export function inSentFormats(subject: Rows, reference: Rows): Rows {
     const right = new Set(reference.rows.map((row) => row[at] ?? null))
     return { ...column, type: sentType(parseDuckType(type.name), column.type, { cells, right }) }
   })
-  const changed = columns.map(({ type }, at) => type !== subject.columns[at]?.type && type)
+  const changed = subject.columns.map(({ type }, at) => type !== columns[at]?.type && type)
   if (!changed.some(Boolean)) return subject
   const rows = subject.rows.map((row) =>
     row.map((cell, at) => (cell !== null && changed[at] ? recoded(cell, changed[at]) : cell)),
@@ -19,11 +20,11 @@ export function inSentFormats(subject: Rows, reference: Rows): Rows {
   return { ...subject, columns, rows }
 }
 
-/** A cell in the other format. One in binary has a character for each byte, and one in text was decoded as UTF-8. */
-function recoded(cell: string, to: DeclaredType): string {
-  return to.kind === 'pg' && to.format === 'binary'
-    ? Buffer.from(cell).toString('latin1')
-    : Buffer.from(cell, 'latin1').toString()
+/** A cell in the other format than its column declares. */
+function recoded(cell: string, told: DeclaredType): string {
+  return told.kind === 'pg' && told.format === 'binary'
+    ? sentText(cell, told)
+    : sentBytes(cell, told)
 }
 
 function sentType(
@@ -36,7 +37,7 @@ function sentType(
   const isText = cells.every((cell) => /^[ -~]+$/.test(cell))
   const fitOf = (from: typeof told) => {
     const read = cellDecoder(type, from)
-    const values = cells.map((cell) => read(from === told ? cell : recoded(cell, from)))
+    const values = cells.map((cell) => read(from === told ? cell : recoded(cell, told)))
     const count = values.filter((value) => value !== undefined && right.has(value)).length
     if (count > 0) return 1 + count / values.length
     if (isText && from.format === 'binary') return -1

@@ -48,7 +48,6 @@ function arrayReader(type: DuckType, kind: PgKind): TextReader {
 function scalarReader(type: DuckType, kind: PgKind): TextReader {
   const decode = BINARY[kind]
   if (hasSameForm(kind, type.name)) return (cell) => decode(cell, 0, cell.length)
-  if (kind === 'bytea' && typeKey(type) === 'GEOMETRY') return readWellKnownBinary
   const read = textReaderFor(type, kind)
   return (cell) => {
     const text = decode(cell, 0, cell.length)
@@ -59,12 +58,15 @@ function scalarReader(type: DuckType, kind: PgKind): TextReader {
 /** A BLOB in a text column is written in DuckDB's way: `\x61b` is not valid in PostgreSQL's. */
 export function textReaderFor(type: DuckType, kind: PgKind | undefined): TextReader {
   if (kind === 'json' || kind === 'jsonb') return jsonReader(type)
+  if (kind === 'bytea' && typeKey(type) === 'GEOMETRY') return readWellKnownBinary
   return kind === 'text' && type.name === 'BLOB' ? readDuckBlob : textReader(type)
 }
 
-function readWellKnownBinary(cell: string): string | undefined {
+/** Reads a geometry from the text of a bytea. */
+function readWellKnownBinary(text: string): string | undefined {
+  if (!/^\\x[\da-f]*$/i.test(text) || text.length % 2 === 1) return undefined
   try {
-    return rawText(geometryText(Buffer.from(cell, 'latin1')))
+    return rawText(geometryText(Buffer.from(text.slice(2), 'hex')))
   } catch (error) {
     if (error instanceof RangeError) return undefined
     throw error

@@ -13,6 +13,7 @@ import type { Outcome } from '../../../src/model/outcome.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Mismatch } from '../../../src/model/verdict.js'
+import { RAW_BYTES } from '../../../src/report/headline.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 
 /** A query that the reference answers with a column of this type, and the subject never. */
@@ -446,8 +447,8 @@ test('raw bytes in place of text are one cause in every type, however they are n
   const raw = (type: string, how: Partial<DifferenceKey>) =>
     [`SELECT 'x'::${type};`, { types: [type], ...how }] as const
   const all = [
-    raw('BLOB[]', { fault: '{\0ab}' }),
-    raw('UUID', { fault: '\0\0' }),
+    raw('BLOB[]', { fault: RAW_BYTES }),
+    raw('UUID', { fault: RAW_BYTES }),
     raw('BLOB', { kind: 'protocol', shows: 'a row has text in column n that is not UTF-8' }),
     raw('BLOB', { kind: 'protocol', shows: 'results are described as text and come as binary' }),
     raw('DATE', { fault: 'nTn:n:nZ' }),
@@ -507,4 +508,13 @@ test.each([
   const { plan } = one.evidence
   causes.add({ id: 'GE-1', status: 'confirmed', case: { header: {}, plan } }, key, key)
   expect(causes.explaining({ ...one, key: { ...key, shows: later } })).toBe('GE-1')
+})
+
+test('a wrong operator is one cause, whether the case that needs more comes first or last', () => {
+  const more = ['SELECT 0 WHERE 0 + 0 < 0;', { kind: 'row-count' }] as const
+  const less = ['SELECT 0 WHERE 0 < 0;', { kind: 'row-count' }] as const
+  expect([causesOf(more, less), causesOf(less, more)]).toEqual([
+    [0, 0],
+    [0, 0],
+  ])
 })

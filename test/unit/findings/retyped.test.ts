@@ -22,3 +22,10 @@ test('a list of VARIANTs under a wrong OID is right without the types that the p
   const told = rows({ kind: 'pg', oid: 0, modifier: -1 }, '{NULL}')
   expect(retyped(right, told, 0).rows).toEqual(right.rows)
 })
+
+test('binary under a wrong OID is right only if it has the right value in the layout of its type', () => {
+  const right = rows({ kind: 'duckdb', name: 'DATE' }, '2000-01-02')
+  const int8 = { kind: 'pg', oid: 20, modifier: -1, format: 'binary' } as const
+  expect(retyped(right, rows(int8, '\0\0\0\x01'), 0).rows).toEqual(right.rows)
+  expect(retyped(right, rows(int8, '\0\0\0\x02'), 0).rows).not.toEqual(right.rows)
+})

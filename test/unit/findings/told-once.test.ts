@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
+import { parseDuckType } from '../../../src/types/duck-type.js'
+import { textReader } from '../../../src/values/postgres/from-pg-text.js'
 import { type Lie, mistakenTarget, together, wrongCells } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
 import { lookingOn } from './looked-into.js'
@@ -122,4 +124,23 @@ SELECT k FROM t ORDER BY k;`
       ? { ...one, rows: one.rows.toReversed() }
       : undefined
   expect((await lookedInto(text, lie)).cases).toEqual([expect.stringContaining('ORDER BY')])
+})
+
+test('elements that are lost, split or NULL for want of quotes are one cause', async () => {
+  const read = textReader(parseDuckType('VARCHAR[]'))
+  const joined = wrongCells('VARCHAR[]', (cell) => {
+    const text = `{${cell.slice(1, -1).replaceAll('"', '')}}`
+    return read(text) ?? `not VARCHAR[]: ${text}`
+  })
+  const text = ['', 'a,b', 'NULL', '{'].map((one) => `SELECT ['${one}'];`).join('\n')
+  expect((await lookedInto(text, joined)).cases).toHaveLength(1)
+})
+
+test('raw bytes are one cause, whichever they begin with', async () => {
+  const text = `SELECT 'ffffffff-ffff-ffff-ffff-ffffffffffff'::UUID;\nSELECT 'a'::BLOB;`
+  const lie = together(
+    wrongCells('UUID', () => `not UUID: ${'\xff'.repeat(16)}`),
+    wrongCells('BLOB', () => 'not BLOB: \x01'),
+  )
+  expect((await lookedInto(text, lie)).causes).toBe(1)
 })

@@ -3,6 +3,7 @@ import { maskCells } from '../../../src/findings/masks/mask-cells.js'
 import { compareRows } from '../../../src/judge/rows/compare-rows.js'
 import type { Row, Rows } from '../../../src/model/outcome.js'
 import { generic } from '../../../src/targets/profile/generic.js'
+import { holdsBytes } from '../../../src/values/postgres/cell-encoding.js'
 
 const RULES = { comparison: { rows: 'bag', because: 'a test' }, profile: generic } as const
 
@@ -45,12 +46,14 @@ test('beside a wrong value, a column in the wrong format is no second one', () =
   expect(subject.rows).toEqual(reference.rows)
 })
 
-// Only bytes that are UTF-8 get this far in a column that is described as text.
 test.each([
   ['DOUBLE', 701, '2', '4000000000000000'],
   ['INTEGER', 23, '50089', '0000c3a9'],
+  ['INTEGER', 23, '-1', 'ffffffff'],
 ])('binary that is described as text: %s', (type, oid, value, hex) => {
-  const subject = sent([oid], [Buffer.from(hex, 'hex').toString()])
+  // As the client reads it.
+  const encoding = holdsBytes({ kind: 'pg', oid, modifier: -1 }) ? 'latin1' : 'utf8'
+  const subject = sent([oid], [Buffer.from(hex, 'hex').toString(encoding)])
   const { difference } = compareRows(right([type], [value]), subject, RULES)
   expect(difference?.summary).toBe('results are described as text and come as binary')
 })
@@ -59,4 +62,14 @@ test('a garbled cell does not make the right ones of its column wrong', () => {
   const reference = { ...right(['INTEGER[]'], []), rows: [['[]'], ['[1]']] }
   const subject = { ...sent([1007], [], 'binary'), rows: [['{}'], ['{\u0001}']] }
   expect(compareRows(reference, subject, RULES).difference?.summary).toMatch(/^\(\[1\]\) became/)
+})
+
+test.each([
+  ['POINT (1 2)', undefined],
+  ['POINT (1 3)', 'value'],
+])('a GEOMETRY as the text of a bytea is compared by its value: %s', (value, mismatch) => {
+  const subject = sent([17], ['\\x0101000000000000000000f03f0000000000000040'])
+  expect(
+    compareRows(right(['GEOMETRY'], [`?"${value}"`]), subject, RULES).difference?.mismatch,
+  ).toBe(mismatch)
 })

@@ -7,7 +7,8 @@ import type {
   Row,
   TransactionStatus,
 } from '../../../model/outcome.js'
-import { isAsciiType, pgTypeOf } from '../../../types/sql-types.js'
+import { pgTypeOf } from '../../../types/sql-types.js'
+import { holdsBytes } from '../../../values/postgres/cell-encoding.js'
 import {
   affectedRows,
   type BackendMessage,
@@ -191,7 +192,12 @@ export class Answers {
   }
 
   private open(columns: readonly Column[]): void {
-    this.result = { columns, isBinary: columns.map(hasBytes), rows: [], pageRows: 0 }
+    this.result = {
+      columns,
+      isBinary: columns.map(({ type }) => holdsBytes(type)),
+      rows: [],
+      pageRows: 0,
+    }
   }
 
   private described(announced: readonly Column[] | undefined, frame: BufferedMessage): undefined {
@@ -408,11 +414,6 @@ function unasked(column: Column): Column {
   const { type } = column
   const isBinary = type.kind === 'pg' && type.format === 'binary'
   return isBinary ? { ...column, type: { ...type, isUnasked: true } } : column
-}
-
-/** Binary cells, and types whose text is ASCII: where these come in binary by mistake, they can still be compared. */
-function hasBytes({ type }: Column): boolean {
-  return type.kind === 'pg' && (type.format === 'binary' || isAsciiType(type.oid))
 }
 
 type CopyMessage = Extract<BackendMessage, { readonly isBinary: boolean }>

@@ -311,3 +311,33 @@ test.each([
     ).toMatch(verdict)
   },
 )
+
+test.each([
+  ['internal', 'agree'],
+  ['conversion', 'tag at 3'],
+] as const)('without a status, a commit after an error of class %s: %s', (errorClass, verdict) => {
+  const lines: readonly Line[] = [
+    ['a', BEGIN, undefined, 'I'],
+    ['a', 'SELECT 1', { kind: 'error', errorClass, message: 'unable to encode' }, 'I'],
+    ['a', batch(1), undefined, 'I'],
+    ['a', 'COMMIT'],
+    ['a', LATEST, newest(1), 'I'],
+  ]
+  expect(judge(lines)).toContain(verdict)
+})
+
+test('a probe whose answer breaks off says nothing of its transaction', () => {
+  const probe = 'SELECT NULL FROM "m".ducklake_inlined_delete_1 LIMIT 1'
+  expect(
+    judge([
+      ['a', BEGIN],
+      ['a', probe, MISSING, 'gone'],
+    ]),
+  ).toBe('agree')
+  expect(
+    judge([
+      ['a', BEGIN],
+      ['a', probe, MISSING, 'E'],
+    ]),
+  ).toContain('status at 1')
+})

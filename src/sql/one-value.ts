@@ -1,0 +1,16 @@
+/** A statement without its names and values: its skeleton, the types of its columns, and its operators and functions. */
+interface StatementForm {
+  readonly skeleton: string
+  readonly types: readonly string[]
+  readonly uses?: readonly string[]
+}
+
+/** Whether a statement only selects a value, or a list of it, and computes nothing but a sign. */
+export function isOfOneValue({ skeleton, types, uses = [] }: StatementForm): boolean {
+  const [, value] = /^SELECT (?:(?:\*|\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []
+  const isPlain = types.length === 1 && uses.every((use) => use === '-' || use === 'list')
+  return isPlain && value !== undefined && !COMPUTES.test(value)
+}
+
+const COMPUTES =
+  /;|\), \(|\b(?:SELECT|FROM|JOIN|UNION ALL|WHERE|HAVING|BY|LIMIT|OFFSET|DISTINCT|CASE|IS|IN|BETWEEN|I?LIKE|NOT|AND|OR)\b/
