@@ -56,8 +56,9 @@ export class AffectedObjects {
     for (const text of texts) {
       const kind = statementKind(text)
       // Later statements may read a file by any pattern, so its name does not say which are affected.
-      const writesFile = kind === 'COPY' && /\bTO\s+'/i.test(text)
-      const target = WRITES.test(kind) && !writesFile ? targetOf(text) : undefined
+      // COPY FROM DATABASE names none of its tables.
+      const isUnnamed = kind === 'COPY' && /\bTO\s+'|\bFROM\s+DATABASE\b/i.test(text)
+      const target = WRITES.test(kind) && !isUnnamed ? targetOf(text) : undefined
       if (READS.has(kind)) continue
       if (target === undefined) this.isEverything = true
       else

@@ -74,6 +74,7 @@ const WAYS: readonly Statement[] = [
 
 const TABLE = 'CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR)'
 const ROWS = 'SELECT i, v FROM t'
+const NOW = 'INSERT INTO t VALUES (now())'
 
 const TRANSACTIONS: readonly (readonly string[])[] = [
   [TABLE, "INSERT INTO t VALUES (1, 'a'), (2, NULL)", ROWS, 'DELETE FROM t WHERE i = 1', ROWS],
@@ -82,6 +83,15 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
   [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'SELECT * FROM no_such_table', 'COMMIT', ROWS],
   [TABLE, 'INSERT INTO t (i) VALUES (1), (1)', ROWS, "UPDATE t SET v = 'b' WHERE i = 7", ROWS],
   [TABLE, 'START TRANSACTION', "INSERT INTO t VALUES (3, 'c')", 'ROLLBACK', ROWS],
+  [TABLE, 'EXPLAIN INSERT INTO t (i) VALUES (1)', ROWS],
+  [
+    'CREATE TABLE t (c TIMESTAMPTZ)',
+    'BEGIN',
+    NOW,
+    NOW,
+    'SELECT count(DISTINCT c) FROM t',
+    'ROLLBACK',
+  ],
 ]
 
 /** What one session does must not reach another too early, or at all. */
@@ -115,6 +125,8 @@ const TWO_SESSIONS: readonly Plan[] = [
 const COPY_IN: readonly Statement[] = [
   statement(TABLE),
   statement('COPY t FROM STDIN', { copyData: { text: '7\tx\n8\t\\N\n' } }),
+  statement(ROWS),
+  statement('COPY t FROM STDIN', { copyData: { text: '9\ty\n7\tz\n' } }),
   statement(ROWS),
 ]
 

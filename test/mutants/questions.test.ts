@@ -48,6 +48,9 @@ test.each<[MutantName, string]>([
   ['cell-cut-at-1-mib', 'repeat('],
   ['error-skips-nothing', 'no_such_table; SELECT 2'],
   ['describe-executes', 'VALUES (1) RETURNING i'],
+  ['explain-executes', 'EXPLAIN INSERT'],
+  ['now-moves-in-batch', 'now()'],
+  ['copy-in-keeps-rows-before-error', 'COPY t FROM STDIN'],
   ['stale-plan-after-ddl', 'ADD COLUMN d DATE'],
 ])('a small question shows %s', async (mutant, text) => {
   const asked = QUESTIONS.filter((plan) => statementsOf(plan).some(({ sql }) => sql.includes(text)))

@@ -322,8 +322,9 @@ function haveBothSucceeded({ reference, subject }: Evidence, stepIndex: number):
 /** Whether the session of a step gives no further answer after it, or only the rest of a broken one. */
 function losesConnection({ subject: { records } }: Evidence, stepIndex: number): boolean {
   const { session, outcomes } = records[stepIndex] ?? {}
-  const isBroken = outcomes?.at(-1)?.kind === 'violation'
   const next = records.find((record) => record.stepIndex > stepIndex && record.session === session)
+  // An answer with a status was read to its end, so it is not the rest of an earlier one.
+  const isBroken = outcomes?.at(-1)?.kind === 'violation' && next?.status === undefined
   return (
     next?.outcomes.some(({ kind }) => kind === 'unknown' || (isBroken && kind === 'violation')) ??
     false

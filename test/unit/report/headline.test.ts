@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { type Headlined, headlineOf } from '../../../src/report/headline.js'
+import {
+  GOES_ON,
+  type Headlined,
+  headlineOf,
+  RAW_BYTES,
+  UNQUOTED,
+} from '../../../src/report/headline.js'
 
 function headline(mismatch: Partial<Headlined['mismatch']>, step: object, more: object = {}) {
   const sides = { reference: '', subject: '' }
@@ -344,4 +350,21 @@ test('a wrong tag does not list differences of other kinds as statements', () =>
   expect(headline({ mismatch: 'tag' }, {}, { sighting, shows })).toBe(
     'the command tag is BEGIN after CREATE TABLE, UPDATE',
   )
+})
+
+test.each([
+  ['value', RAW_BYTES, 'values of type UUID are sent as raw bytes'],
+  ['value', UNQUOTED, 'an element of an array is sent without the quotes'],
+  ['protocol', GOES_ON, 'the endpoint goes on answering after an error'],
+])('a %s mismatch with the fault "%s" says so', (mismatch, fault, words) => {
+  const sighting = { skeleton: '', types: ['UUID'], shows: 'UUID: another text', fault }
+  expect(headline({ mismatch, subject: 'bytes 31' }, {}, { sighting })).toContain(words)
+})
+
+test.each([
+  ['SELECT VARCHAR::BIT', 'at values of type BIT, DATE'],
+  ['SELECT INTEGER UNION ALL SELECT INTEGER', 'at SELECT INTEGER UNION ALL'],
+])('types stand for a statement only if it selects one value: %s', (skeleton, words) => {
+  const more = { sighting: { skeleton, types: ['BIT'] }, shows: ['DATE: fewer rows'] }
+  expect(headline({ mismatch: 'row-count' }, { text: skeleton }, more)).toContain(words)
 })

@@ -1,0 +1,86 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
+import { INVESTIGATION } from '../../bench/sides.js'
+import { parseCase } from '../../src/cases/case-file.js'
+import type { MutantName } from '../../src/faults/mutants.js'
+import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
+import { EXECUTED_TWICE } from '../../src/findings/attribution/diagnosis.js'
+import { differencesIn } from '../../src/findings/differences.js'
+import { lookIntoCase } from '../../src/findings/whole-case.js'
+import { tryPlan } from '../../src/trial/trial.js'
+import { FROM, Recorded } from '../unit/findings/recorded.js'
+
+let mutants: MutantSides
+beforeAll(async () => {
+  mutants = await MutantSides.open({ nodes: 1 })
+})
+afterAll(() => mutants.close())
+
+async function tried(mutant: MutantName, text: string) {
+  const sides = await mutants.with(mutant)
+  const { oracles, settings } = INVESTIGATION
+  const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, oracles, settings)
+  return { sides, trial, ...differencesIn(trial, sides.profile) }
+}
+
+async function lookedInto(mutant: MutantName, text: string) {
+  const { sides, trial } = await tried(mutant, text)
+  const known = new KnownDifferences([])
+  // The clock stands still, so that no reduction ends early.
+  const options = { ...INVESTIGATION, known, confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 }
+  const record = new Recorded()
+  await lookIntoCase(trial, FROM, { sides, options, record })
+  const diagnoses = record.findings.map(({ attribution }) => attribution?.diagnosis)
+  return { causes: new Set(record.causes).size, diagnoses: [...new Set(diagnoses)] }
+}
+
+const TABLE = "CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);\nINSERT INTO t VALUES (1, '');"
+
+test('a duplicate key and a doubled text have one cause where Describe executes', async () => {
+  const text = `${TABLE}
+-- @delivery extended
+INSERT INTO t VALUES (2, '') RETURNING k;
+-- @delivery extended
+UPDATE t SET v = v || 'a' RETURNING v;`
+  expect(await lookedInto('describe-executes', text)).toEqual({
+    causes: 1,
+    diagnoses: [EXECUTED_TWICE],
+  })
+})
+
+test('answers after an error are one cause, whichever message comes first', async () => {
+  const text = `${TABLE}
+-- @delivery extended
+SELECT 0 FROM no_such_table;
+-- @delivery pipeline
+-- @batch
+INSERT INTO t VALUES (1, ''); SELECT 1
+-- @end
+;`
+  expect((await lookedInto('error-skips-nothing', text)).causes).toBe(1)
+})
+
+test('a wrong OID makes no wrong value in COPY, in binary or in the end state', async () => {
+  const queries = ['simple', 'copy', 'extended results=binary'].map(
+    (delivery) => `-- @delivery ${delivery}\n-- @same q\nSELECT 'é' AS v, 1.5::DOUBLE AS d;`,
+  )
+  const { all } = await tried('every-oid-int8', `CREATE MACRO m() AS 'é';\n${queries.join('\n')}`)
+  expect([...new Set(all.map(({ key }) => key.kind))]).toEqual(['type'])
+})
+
+test('a table that a refused COPY FROM DATABASE has not made is no difference', async () => {
+  const text = `ATTACH '' AS crm;
+CREATE TABLE crm.t AS SELECT 0;
+ATTACH '' AS archive;
+COPY FROM DATABASE crm TO archive;
+SELECT 0 FROM archive.t;`
+  const { all, trial } = await tried('no-copy', text)
+  expect(trial.evidence.subject.records[4]?.outcomes[0]?.kind).toBe('error')
+  expect(all).toEqual([])
+})
+
+test('a flaw in each of several complete answers needs no further run', async () => {
+  const { all, blockedAt } = await tried('tag-count-off', 'SELECT 1;\nSELECT 2;\nSELECT 3;')
+  expect(blockedAt).toBeUndefined()
+  expect(new Set(all.map(({ mismatch }) => mismatch.stepIndex)).size).toBe(3)
+})
