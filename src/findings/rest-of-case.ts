@@ -20,7 +20,6 @@ export function restOfCase(
   const step = plan.steps[blockedAt]
   if (concurrent || plan.clients || !step) return undefined
   const plain = plainly(step)
-  if (!plain && blockedAt === plan.steps.length - 1) return undefined
   const isDone = (one: Step, index: number) =>
     index < blockedAt && one.kind === 'statement' && isRead(one.statement.sql)
   const done = new Set(plan.steps.flatMap((one, index) => (isDone(one, index) ? [index] : [])))
@@ -28,7 +27,8 @@ export function restOfCase(
     if (index === blockedAt) return plain ?? []
     return done.has(index) ? [] : [one]
   })
-  return { plan: { ...plan, steps }, done }
+  // Behind the last step comes the end state, which may show a fault of an earlier write.
+  return steps.length > 0 ? { plan: { ...plan, steps }, done } : undefined
 }
 
 /** The step as a simple query; undefined where it is one. */

@@ -217,6 +217,8 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { summary, subject } = finding.mismatch
     // A format may be wrong for one type or one delivery only.
     if (subject === 'text' || subject === 'binary') return `${summary}${atStatement(finding)}`
+    if (finding.sighting?.fault === GOES_ON)
+      return `the endpoint goes on answering after an error, where only ReadyForQuery is due, and drivers lose track${atStatement(finding)}`
     // A message that can be read may still say something wrong.
     if (!subject.includes('bytes ')) return undefined
     const kind = statementKind(statementOf(finding))
@@ -224,8 +226,6 @@ const WORDS: Readonly<Record<string, Words>> = {
       return 'COPY FROM STDIN loads nothing: the endpoint ends the command before a client can send its rows'
     if (summary.includes('COPY TO STDOUT that has not begun'))
       return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
-    if (finding.sighting?.fault === GOES_ON)
-      return `the endpoint goes on answering after an error, where only ReadyForQuery is due, and drivers lose track${atStatement(finding)}`
     const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
     if (summary.includes("type 'Z' has no place") && before?.delivery?.includes('fetch='))
       return `a ReadyForQuery comes in place of the next answer${afterStep(before)}`
@@ -288,8 +288,9 @@ function during(finding: Headlined): string {
   const isError = /^error (?!not-sent)/.test(reference)
   if (isError) return ' in place of an error'
   const types = typesOf(finding)
+  const what = finding.sighting?.skeleton === 'SELECT ?' ? 'parameters' : 'values'
   if (types.length > 1)
-    return ` at values of type ${listed(types, TYPES_LENGTH_MAX)}${withDelivery(stepOf(finding))}`
+    return ` at ${what} of type ${listed(types, TYPES_LENGTH_MAX)}${withDelivery(stepOf(finding))}`
   return atStatement(finding)
 }
 

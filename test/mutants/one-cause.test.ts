@@ -31,7 +31,8 @@ async function lookedInto(mutant: MutantName, text: string) {
   const record = new Recorded()
   await lookIntoCase(trial, FROM, { sides, options, record })
   const diagnoses = record.findings.map(({ attribution }) => attribution?.diagnosis)
-  return { causes: new Set(record.causes).size, diagnoses: [...new Set(diagnoses)] }
+  const writes = record.findings.flatMap(({ write }) => write ?? [])
+  return { causes: new Set(record.causes).size, diagnoses: [...new Set(diagnoses)], writes }
 }
 
 const TABLE = "CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);\nINSERT INTO t VALUES (1, '');"
@@ -42,7 +43,7 @@ test('a duplicate key and a doubled text have one cause where Describe executes'
 INSERT INTO t VALUES (2, '') RETURNING k;
 -- @delivery extended
 UPDATE t SET v = v || 'a' RETURNING v;`
-  expect(await lookedInto('describe-executes', text)).toEqual({
+  expect(await lookedInto('describe-executes', text)).toMatchObject({
     causes: 1,
     diagnoses: [EXECUTED_TWICE],
   })
@@ -83,4 +84,14 @@ test('a flaw in each of several complete answers needs no further run', async ()
   const { all, blockedAt } = await tried('tag-count-off', 'SELECT 1;\nSELECT 2;\nSELECT 3;')
   expect(blockedAt).toBeUndefined()
   expect(new Set(all.map(({ mismatch }) => mismatch.stepIndex)).size).toBe(3)
+})
+
+test('the clocks of both sides are not shown as wrong rows', async () => {
+  const text = `CREATE TABLE t (c TIMESTAMPTZ);
+BEGIN;
+INSERT INTO t VALUES (now());
+INSERT INTO t VALUES (now());
+SELECT count(DISTINCT c) FROM t;
+ROLLBACK;`
+  expect(await lookedInto('now-moves-in-batch', text)).toMatchObject({ causes: 1, writes: [] })
 })

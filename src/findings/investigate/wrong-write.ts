@@ -6,7 +6,7 @@ import type { Plan, Step } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
-import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
+import { asRepeated, mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
 import { COMMITS_AT_END } from '../attribution/diagnosis.js'
 import type { WriteKind } from '../identity/write-kind.js'
 import type { MismatchTrial } from './candidates.js'
@@ -130,8 +130,12 @@ async function wrongTable(plan: Plan, { sides, investigation }: Search) {
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
-  const { reference, subject, unrepeated } = trial.evidence
-  const states = mismatchOf(trial) ? [reference, subject].flatMap(objectsOf) : []
+  if (!mismatchOf(trial)) return undefined
+  // A part of a case may keep a value of the clock that the whole case rolls back.
+  const settings = { ...investigation.settings, repeatsReference: !trial.evidence.unrepeated }
+  const again = { settings, oracles: ofState }
+  const { reference, subject, unrepeated } = await asRepeated(trial.evidence, sides, again)
+  const states = [reference, subject].flatMap(objectsOf)
   return states
     .flatMap((objects) => [...objects.keys()])
     .filter((name) => name.startsWith(ROWS) && !unrepeated?.objects.includes(name))

@@ -1,7 +1,9 @@
 import { beforeAll, expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
 import { OLDER_TRANSACTION } from '../../../src/findings/attribution/older-transaction.js'
 import { statement } from '../../../src/model/statement.js'
-import type { Lie } from '../campaign/lying-target.js'
+import { type Lie, mistakenTarget } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
 import { lookingOn } from './looked-into.js'
 
@@ -45,4 +47,9 @@ test('an UPDATE that DuckDB loses beside the transaction is a finding that says 
   const text = `${TABLE}UPDATE t SET b = 2;\nALTER TABLE t ALTER b TYPE BIGINT;\nSELECT b FROM t;`
   const { causes, diagnoses } = await lookedInto(text, HONEST)
   expect([causes, ...new Set(diagnoses)]).toEqual([1, OLDER_TRANSACTION])
+})
+
+test('a wrong write before such an error is found in the end state', async () => {
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace('b = 2', 'b = 3'))
+  expect((await lookedInto(TABLE + INDEXED, HONEST, subject, [differential, state])).causes).toBe(1)
 })

@@ -363,6 +363,7 @@ test.each([
 
 test.each([
   ['SELECT VARCHAR::BIT', 'at values of type BIT, DATE'],
+  ['SELECT ?', 'at parameters of type BIT, DATE'],
   ['SELECT INTEGER UNION ALL SELECT INTEGER', 'at SELECT INTEGER UNION ALL'],
 ])('types stand for a statement only if it selects one value: %s', (skeleton, words) => {
   const more = { sighting: { skeleton, types: ['BIT'] }, shows: ['DATE: fewer rows'] }
