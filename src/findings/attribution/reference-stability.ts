@@ -67,7 +67,7 @@ export async function steadyMismatch(
   const error = await errorByOtherClient({ trial, oracle, mismatch }, sides, options.settings)
   if (error)
     return {
-      doubt: `DuckDB gives the same error while another client's transaction is open: ${error}`,
+      doubt: `step ${(mismatch.stepIndex ?? 0) + 1} fails on the subject, as it does in DuckDB while another client's transaction is open: ${error}`,
     }
   const again = await repetitions(evidence, sides, options)
   const unrepeated = unrepeatedBy(again, evidence, sides.profile)

@@ -28,6 +28,10 @@ test('a statement is sent in the plainest way before it is left out', () => {
   ])
 })
 
-test('nothing is left behind the last statement', () => {
-  expect(restOf(TEXT, 3)).toBeUndefined()
+test('behind the last statement only the writes are left, for their end state', () => {
+  expect(restOf(TEXT, 3)).toEqual([
+    'simple CREATE TABLE t (i INTEGER)',
+    'extended INSERT INTO t VALUES (7)',
+  ])
+  expect(restOf('SELECT 1;\nSELECT 2;', 1)).toBeUndefined()
 })
