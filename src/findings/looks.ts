@@ -91,7 +91,7 @@ export function mayFollowWrite(key: DifferenceKey): boolean {
 }
 
 /** Whether a constraint is violated, and messages that count other rows than have come. */
-const OF_ROWS = /error constraint|counts n rows|suspends a page|has a row more/
+const OF_ROWS = /error constraint|counts n rows|suspends a page/
 
 /** A constraint that is violated only at the COMMIT gives an error of the class `transaction`. */
 const AT_COMMIT = /Failed to commit: .*constraint/

@@ -173,7 +173,7 @@ async function ofParameters(
 }
 
 /** Some servers report no transaction and have one. Outside of one, each statement has another number. */
-function isIgnored(begin: string): Hypothesis['proof'] {
+function beginProof(begin: string): Hypothesis['proof'] {
   const number = ['a', 'SELECT txid_current()'] as const
   const question = planOfSessions([['a', begin], number, number])
   return { question, holds: ([one, other]) => one !== other }
@@ -244,7 +244,7 @@ function withoutEffect(
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
       const diagnosis = `${isSecond ? 'a second' : 'an earlier'} ${name} has no effect`
       const steps = plan.steps.with(at, nothingIn(session))
-      return { diagnosis, plan: { ...plan, steps }, proof: isIdle ? isIgnored(sql) : undefined }
+      return { diagnosis, plan: { ...plan, steps }, proof: isIdle ? beginProof(sql) : undefined }
     })
 }
 

@@ -12,7 +12,7 @@ const OPENING = ['BEGIN', 'CREATE TABLE goldeneye_older (i INTEGER)']
 
 /**
  * Keeps a transaction open while a plan runs, as any client of a shared server may. DuckDB then keeps old versions of the plan's
- * rows, and trips over them in CREATE INDEX and ALTER TABLE. The session ends with the plan's scope. Undefined if the
+ * rows, which can make CREATE INDEX and ALTER TABLE fail. The session ends with the plan's scope. Undefined if the
  * plan only reads, or if the reference is a server on which the transaction would disturb others.
  */
 export function olderTransaction(
