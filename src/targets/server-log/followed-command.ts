@@ -30,7 +30,8 @@ export class FollowedCommand {
   private heardMs: number | undefined
   /** Set while the command is started and repeats what was logged before. */
   private oldSinceMs: number | undefined
-  private failure: string | undefined
+  /** Asked late: the last line of a process may be read after its exit. */
+  private failure: (() => string) | undefined
   private isClosed = false
   private ended: Promise<void> = Promise.resolve()
 
@@ -41,10 +42,11 @@ export class FollowedCommand {
   /** Throws UsageError where the command fails before it has followed anything. */
   async opened(): Promise<void> {
     await this.ready()
-    if (this.failure === undefined) return
+    const { failure } = this
+    if (failure === undefined) return
     await this.close()
     throw new UsageError(
-      `the command of --server-log failed: ${this.failure}`,
+      `the command of --server-log failed: ${failure()}`,
       'try it in a shell; it has to print the log of the server and go on, as docker logs -f NAME does',
     )
   }
@@ -92,7 +94,7 @@ export class FollowedCommand {
       child.once('exit', (code) => {
         child.stdin.end()
         this.process = undefined
-        this.failure = clipLine(last, REASON_MAX) || `it ended with ${code ?? 'a signal'}`
+        this.failure = () => clipLine(last, REASON_MAX) || `it ended with ${code ?? 'a signal'}`
         this.oldSinceMs ??= performance.now()
         resolve()
         setTimeout(() => this.isClosed || this.start(), AGAIN_MS).unref()

@@ -57,14 +57,21 @@ test('what a command prints is read until it is closed', async () => {
   expect(found).toEqual(named('new'))
 })
 
+/** On a busy machine a command may take so long to fail that it seems to follow a silent log: it is tried again. */
+async function failureOf(command: () => string): Promise<string> {
+  return openServerLog(command()).then(
+    (log) => log.close().then(() => failureOf(command)),
+    (error: Error) => error.message,
+  )
+}
+
 test('a command that fails is a mistake of the user', async () => {
-  const opened = () =>
-    openServerLog('cat /nowhere/at-all').then(
-      (log) => log.close(),
-      (error: Error) => error.message,
-    )
-  // On a busy machine it may take so long to fail that it seems to follow a silent log.
-  let said = await opened()
-  while (said === undefined) said = await opened()
-  expect(said).toMatch(/No such file/)
+  expect(await failureOf(() => 'cat /nowhere/at-all')).toMatch(/No such file/)
+})
+
+test('the reason of a failure stays when the next try is still running', async () => {
+  // The second try is never quiet, and runs until it is closed.
+  const command = (tried = newFile()) =>
+    `while test -e ${tried}; do echo waiting; sleep 0.02; done; touch ${tried}; echo no such container`
+  expect(await failureOf(command)).toMatch(/no such container/)
 })
