@@ -16,6 +16,7 @@ import { TargetLost } from '../model/errors.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
+import { QUESTIONS } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
 import { skeleton } from '../sql/skeleton.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
@@ -250,7 +251,11 @@ class Campaign {
   private get isTimeToLook(): boolean {
     const { findings, options, startedMs } = this
     if (findings.isEmpty) return false
-    return this.isGraveFirst || findings.lookedMs <= LOOKING_SHARE * (options.nowMs() - startedMs)
+    const elapsedMs = options.nowMs() - startedMs
+    // Once cases run, their grave differences would keep the lesser ones of the questions waiting, which take a second each.
+    const isEarly =
+      this.current.workload === QUESTIONS && elapsedMs <= LOOKING_SHARE * this.durationMs
+    return isEarly || this.isGraveFirst || findings.lookedMs <= LOOKING_SHARE * elapsedMs
   }
 
   private get isGraveFirst(): boolean {

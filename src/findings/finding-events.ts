@@ -73,11 +73,14 @@ export function findingEvents(
 }
 
 /** An end state has only digests, so the rows are shown in their place. */
-function withRows({ mismatch, write }: Finding) {
-  if (!write) return { mismatch }
+function withRows({ mismatch, write, trial, oracle }: Finding) {
+  const judge = trial.verdicts.find((one) => one.oracle.name === oracle)?.oracle
+  const asJudged = { mismatch, ...(judge?.judgesSubjectAlone && { subjectAlone: true }) }
+  if (!write) return asJudged
   const { stepIndex, table, summary, reference, subject } = write
-  const shown = mismatch.stepIndex === undefined ? { ...mismatch, reference, subject } : mismatch
-  return { mismatch: shown, write: { stepIndex, table, summary } }
+  const shown =
+    mismatch.stepIndex === undefined ? { mismatch: { ...mismatch, reference, subject } } : asJudged
+  return { ...shown, write: { stepIndex, table, summary } }
 }
 
 /** The properties by which a known difference would match this finding, except for its oracle and kind. */

@@ -77,6 +77,7 @@ export class Findings {
   /** Causes of findings that do not count. They explain little: where one of them reaches further now, a change has done that. */
   private readonly elsewhere = new Causes()
   private readonly writes: WrongWrite[]
+  private readonly stale: InvestigatorPlace['stale'] = new Map()
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
@@ -302,10 +303,10 @@ export class Findings {
   }
 
   private lookInto(waiting: WaitingDifference): Promise<void> {
-    const { sides, options, causes, writes } = this
+    const { sides, options, causes, writes, stale } = this
     const { from } = waiting
     const place: InvestigatorPlace = {
-      ...{ sides, known: options.known, causes, writes, origin: this.originOf(from) },
+      ...{ sides, known: options.known, causes, writes, stale, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from, true),
       recognises: (trial) => this.recognises(trial, from),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),

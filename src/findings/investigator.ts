@@ -7,6 +7,7 @@ import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
 import type { Causes } from './causes.js'
+import type { CaseDifference } from './differences.js'
 import { WriteKind } from './identity/write-kind.js'
 import type { MismatchTrial } from './investigate/candidates.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
@@ -18,6 +19,12 @@ import {
   withShortTimeout,
 } from './investigate/investigate.js'
 import { oneAfterAnother } from './investigate/one-after-another.js'
+import {
+  STALENESSES,
+  type Staleness,
+  staleAnswer,
+  workedAround,
+} from './investigate/stale-answers.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
 import { isStillWrong, withWrite, wrongWriteOf } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
@@ -43,6 +50,8 @@ export interface InvestigatorPlace {
   readonly causes: Causes
   /** The investigator adds those that it finds. */
   readonly writes: WrongWrite[]
+  /** The questions that were asked, each with its cause; undefined where the answers were right. */
+  readonly stale: Map<Staleness, WrongWrite['cause'] | undefined>
   /** The case that a finding names as its origin. */
   readonly origin: CaseId | undefined
   /** Takes a further trial of the case, with whatever it shows. */
@@ -67,12 +76,14 @@ export class Investigator {
     investigation: Investigation,
   ) {
     const isBriefIfFlaky = place.causes.fleeting(waiting.difference.key) !== undefined
-    const all = repeating({ ...investigation, isBriefIfFlaky }, waiting.trial)
+    const isExplained = (one: CaseDifference) => place.causes.explaining(one) !== undefined
+    const all = repeating({ ...investigation, isBriefIfFlaky, isExplained }, waiting.trial)
     this.investigation = withShortTimeout(this.found, all)
   }
 
   async run(): Promise<void> {
     const { place, found, investigation } = this
+    for (const one of STALENESSES) if (await this.reached(() => this.isStale(one))) return
     const inTurn = () => this.reached(() => oneAfterAnother(found, place.sides, investigation))
     const apart = await inTurn()
     if (apart && place.recognises(apart.trial)) return
@@ -134,6 +145,44 @@ export class Investigator {
     place.follows(cause, waiting.trial, evidence.concurrent ? 0 : stepIndex)
     await place.consider(await this.tried(kind.leftOutOf(plan)))
     return true
+  }
+
+  /**
+   * Counts the difference with a fault that its small question shows, if the workaround removes it. The question is what is
+   * reported. Another fault in the case still shows in the run with the workaround.
+   */
+  private async isStale(staleness: Staleness): Promise<boolean> {
+    const { place, waiting, investigation } = this
+    const { difference, trial } = waiting
+    const isAnswered = gravityOf(difference.key.kind) !== gravityOf('crash')
+    if (trial.evidence.concurrent || !isAnswered || !staleness.mayCause(difference, place.sides))
+      return false
+    const where = { ...place, investigation }
+    const asked = place.stale.has(staleness) ? undefined : await staleAnswer(staleness, where)
+    if (!asked && !place.stale.get(staleness)) {
+      place.stale.set(staleness, undefined)
+      return false
+    }
+    const without = await workedAround(staleness, waiting, where)
+    if (!without) return false
+    if (asked) place.stale.set(staleness, await this.reported(staleness, { ...waiting, ...asked }))
+    const cause = place.stale.get(staleness)
+    if (!cause) return false
+    place.follows(cause, trial, difference.mismatch.stepIndex ?? Infinity)
+    await place.consider(without)
+    return true
+  }
+
+  private async reported({ diagnosis, blame }: Staleness, asked: WaitingDifference) {
+    const { place, investigation } = this
+    const alone = await isolated(asked, { ...place, investigation })
+    const how = { ...investigation, oracles: alone.oracles, isBriefIfFlaky: false }
+    const found = await investigate(alone, place.origin, place.sides, how)
+    if (found.kind !== 'finding') return undefined
+    const { votes = [] } = found.attribution ?? {}
+    const attribution = { diagnosis, blame, sentence: `${blame}: ${diagnosis}`, votes }
+    const id = place.conclude(await triedOnBaseline({ ...found, attribution }, alone.oracles, how))
+    return id ?? place.known.ofFinding(found, keyOfFinding(found, place.sides))
   }
 
   private async wrongOf(writes: readonly WrongWrite[], inTurn: MismatchTrial) {

@@ -147,6 +147,8 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
   const isNotBegun = key.shows === NOT_BEGUN && plan.steps.length === 1
   return [
     diagnosed,
+    // A server decides in one place whether a statement has a result.
+    key.shows === 'done where rows was right' && key.shows,
     isNotBegun && 'an earlier BEGIN has no effect',
     ...valueFaults(plan, key),
     ...specialValuesOf(plan, key),
@@ -169,10 +171,18 @@ export function behindClientsOf({ clients }: Plan, key: DifferenceKey): readonly
   const twice = key.kind === 'double-commit' && EXECUTED_TWICE
   if (isOwn && key.shows !== CLOSES_ALL) return [twice]
   const ofContents = familyOf(key) === OF_CONTENTS && BETWEEN_SESSIONS
-  return [twice, ofContents, ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis)]
+  const isOfRead = key.kind === 'stale-read' || gravityOf(key.kind) === gravityOf('value')
+  return [
+    twice,
+    isOfRead && STALE_READS,
+    ofContents,
+    ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis),
+  ]
 }
 
 const AFTER_FAULT = /^\S+ after /
+
+export const STALE_READS = 'a node gives stale reads'
 
 export const BETWEEN_SESSIONS = 'wrong rows that need two sessions'
 

@@ -268,6 +268,8 @@ const findingClosed = z.object({
   /** The smallest case as a sqllogictest file with the reference's answers. */
   test: z.string().optional(),
   mismatch: mismatchSchema,
+  /** Set where `mismatch.reference` is what an oracle expects, or another answer of the subject. */
+  subjectAlone: z.boolean().optional(),
   /** Where the mismatch shows wrong rows in a table: the step of the smallest case that leaves them, and how they differ. */
   write: z.object({ stepIndex: z.number(), table: z.string(), summary: z.string() }).optional(),
   /** The properties by which a known difference recognises the smallest case. */

@@ -8,9 +8,11 @@ interface StatementForm {
 /** Whether a statement only selects a value, or a list of it, and computes nothing but a sign. */
 export function isOfOneValue({ skeleton, types, uses = [] }: StatementForm): boolean {
   const [, value] = /^SELECT (?:(?:\*|\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []
-  const isPlain = types.length === 1 && uses.every((use) => use === '-' || use === 'list')
+  const isPlain = types.length === 1 && uses.every((use) => OF_LITERALS.includes(use))
   return isPlain && value !== undefined && !COMPUTES.test(value)
 }
+
+const OF_LITERALS = ['-', 'list', 'union_value', ':=']
 
 const COMPUTES =
   /;|\), \(|\b(?:SELECT|FROM|JOIN|UNION ALL|WHERE|HAVING|BY|LIMIT|OFFSET|DISTINCT|CASE|IS|IN|BETWEEN|I?LIKE|NOT|AND|OR)\b/

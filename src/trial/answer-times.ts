@@ -13,7 +13,7 @@ export const ANSWER_MS_MIN = 2_000
 const AGAIN_MS = 1_000
 
 /** A shorter silence may be one slow statement on a server that does one thing at a time. */
-const LONG_SILENCE_MS = 10_000
+export const LONG_SILENCE_MS = 10_000
 
 /**
  * Watches how long a target takes to answer. The first statement without an answer costs its whole time limit; later ones get a

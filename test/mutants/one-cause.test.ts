@@ -95,3 +95,34 @@ SELECT count(DISTINCT c) FROM t;
 ROLLBACK;`
   expect(await lookedInto('now-moves-in-batch', text)).toMatchObject({ causes: 1, writes: [] })
 })
+
+const PREPARED = '-- @delivery prepared'
+
+test('old rows and old columns have one cause where a prepared statement keeps its answer', async () => {
+  const read = `${PREPARED}\nSELECT * FROM t;`
+  const text = [TABLE, read, 'DELETE FROM t;', read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
+  expect(await lookedInto('prepared-keeps-first-answer', text)).toMatchObject({
+    causes: 1,
+    diagnoses: ['a prepared statement repeats its first answer'],
+  })
+})
+
+test('a wrong name and a wrong value have one cause where sessions share statement names', async () => {
+  const inSession = (name: string) =>
+    `-- @session ${name}\n${PREPARED}\nSELECT '${name}' AS ${name};`
+  expect(
+    await lookedInto('prepared-names-leak', [...'aba'].map(inSession).join('\n')),
+  ).toMatchObject({
+    causes: 1,
+    diagnoses: ["sessions overwrite each other's prepared statements"],
+  })
+})
+
+test('another fault of prepared statements gets neither of these names', async () => {
+  const read = `${PREPARED}\nSELECT * FROM t;`
+  const text = [TABLE, read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
+  expect(await lookedInto('stale-plan-after-ddl', text)).toMatchObject({
+    causes: 1,
+    diagnoses: [undefined],
+  })
+})

@@ -20,7 +20,8 @@ interface ReducedMismatch extends FoundMismatch {
   readonly isFlaky: boolean
 }
 
-interface AttributionOptions extends Pick<Investigation, 'settings' | 'nowMs' | 'signal'> {
+interface AttributionOptions
+  extends Pick<Investigation, 'settings' | 'nowMs' | 'signal' | 'isExplained'> {
   readonly perturbed: readonly ReferenceVariant[]
 }
 
@@ -53,7 +54,9 @@ export async function attribute(
   if (accused.isFlaky) return decided
   return {
     ...decided,
-    diagnosis: await unlessCutShort(() => diagnosisOf(accused, sides, voting.settings)),
+    diagnosis: await unlessCutShort(() =>
+      diagnosisOf(accused, sides, voting.settings, voting.isExplained),
+    ),
   }
 }
 

@@ -9,7 +9,7 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
-import { differencesIn } from '../differences.js'
+import { type CaseDifference, differencesIn } from '../differences.js'
 import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { connectionFaultOf, nothingIn, valuesOf } from './connection-faults.js'
@@ -37,6 +37,7 @@ export async function diagnosisOf(
   found: FoundMismatch,
   sides: Sides,
   settings: TrialSettings,
+  isExplained: (one: CaseDifference) => boolean = () => false,
 ): Promise<string | undefined> {
   const { reference, subject, profile } = sides
   const { evidence } = found.trial
@@ -63,7 +64,10 @@ export async function diagnosisOf(
     const history = await execute(plan, reference, side)
     // A fault that its own question has shown needs no more proof, and its errors may name what goldeneye has qualified.
     const isProven = diagnosis === fault?.diagnosis
-    if (isAsSubject(history, found, sides) && (isProven || hasSameError(history, found)))
+    if (
+      isAsSubject(history, found, sides, isExplained) &&
+      (isProven || hasSameError(history, found))
+    )
       return diagnosis
   }
   return undefined
@@ -253,11 +257,12 @@ function opensTransaction(subject: History, at: number): boolean {
   return subject.records[at]?.status === 'T' && statusBefore(subject, at) === 'I'
 }
 
-/** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports. */
+/** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports, or has a known cause. */
 function isAsSubject(
   { records, state }: History,
   { trial: { evidence }, oracle, mismatch: { mismatch, summary, stepIndex = -1 } }: FoundMismatch,
   { profile }: Sides,
+  isExplained: (one: CaseDifference) => boolean,
 ): boolean {
   const [answer, own] = [records[stepIndex], evidence.subject.records[stepIndex]]
   // A server may keep the status for each client, whatever connection it uses.
@@ -285,7 +290,9 @@ function isAsSubject(
   const isOther = ({ kind, fault }: DifferenceKey) =>
     kind !== mismatch ||
     (kind === 'error-class' && fault !== undefined && !summary.includes('SQLSTATE'))
-  const isAlike = all.every(({ key }) => (isAsError || isOther(key)) && isOfReporting(key))
+  const isAlike = all.every(
+    (one) => (isAsError || isOther(one.key)) && (isOfReporting(one.key) || isExplained(one)),
+  )
   return isAlike && (isAsError || blockedAt === undefined) && verdict.kind !== 'inconclusive'
 }
 

@@ -45,7 +45,7 @@ export function differencePattern(
   const evidence = evidenceOf(mismatch, asCame)
   switch (mismatch.mismatch) {
     case 'value':
-      return mannerIn(evidence, mismatch, types) ?? plain('another value')
+      return mannerIn(evidence, mismatch, types) ?? betweenDeliveries(evidence, mismatch)
     case 'protocol':
       return brokenProtocol(evidence, mismatch)
     case 'type':
@@ -149,6 +149,19 @@ function mannerIn(
     }
   }
   return undefined
+}
+
+/** COPY has no types, so a list as DuckDB prints it is wrong there only beside the array that another delivery gives. */
+function betweenDeliveries(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  const counts = [mismatch.stepIndex, ...sameSteps(evidence, mismatch)].flatMap(
+    (stepIndex = -1) => {
+      const said = evidence.subject.records[stepIndex]?.outcomes[0]
+      return said?.kind === 'rows'
+        ? said.rows.flat().filter((cell) => /^\[.*\]$/s.test(cell ?? '')).length
+        : []
+    },
+  )
+  return { ...plain('another value'), ...(new Set(counts).size > 1 && { fault: 'JSON' }) }
 }
 
 interface DifferingCell {

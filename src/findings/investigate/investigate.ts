@@ -3,6 +3,7 @@ import type { CaseId, Plan } from '../../model/plan.js'
 import type { Mismatch, Oracle } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
+import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
 import { attribute } from '../attribution/attribute.js'
 import {
@@ -10,6 +11,7 @@ import {
   type ReferenceVariant,
   steadyMismatch,
 } from '../attribution/reference-stability.js'
+import type { CaseDifference } from '../differences.js'
 import { type FoundMismatch, type MismatchSignature, signatureOf } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 import {
@@ -58,6 +60,8 @@ export interface Investigation {
   readonly isPatient?: boolean
   /** A fault that comes and goes is known already. Then a flaky case is not reduced, and concurrent clients are not run again. */
   readonly isBriefIfFlaky?: boolean
+  /** Whether the run knows the cause of a difference. */
+  readonly isExplained?: (difference: CaseDifference) => boolean
 }
 
 /**
@@ -136,9 +140,12 @@ export function withShortTimeout(
   found: Pick<FoundMismatch, 'trial' | 'mismatch'>,
   all: Investigation,
 ): Investigation {
-  if (found.mismatch.mismatch !== 'hang') return all
+  const isHang = found.mismatch.mismatch === 'hang'
+  if (!isHang && found.trial.evidence.concurrent) return all
   const { settings } = all
-  const timeoutMs = candidateTimeoutMs(settings.timeoutMs, { last: found })
+  // A server that hangs at times does so in the runs for any other mismatch, too.
+  const leastMs = isHang ? 0 : Math.min(settings.timeoutMs, LONG_SILENCE_MS)
+  const timeoutMs = Math.max(leastMs, candidateTimeoutMs(settings.timeoutMs, { last: found }))
   return { ...all, settings: { ...settings, timeoutMs } }
 }
 

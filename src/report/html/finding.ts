@@ -20,9 +20,10 @@ const STATEMENT_LENGTH_MAX = 1_500
 export function findingArticle(finding: FindingSummary, summary: RunSummary, folder: string): Html {
   const { id, mismatch, blame } = finding
   const [tone, glyph] = isCounted(finding) ? ['fail', '✗'] : ['info', '?']
-  const right = hasNoReference(summary)
-    ? 'expected'
-    : html`<span>reference</span> <b>${targetText(summary.reference)}</b>`
+  const right =
+    finding.subjectAlone || hasNoReference(summary)
+      ? 'expected'
+      : html`<span>reference</span> <b>${targetText(summary.reference)}</b>`
   const tested = html`<span>subject</span> <b>${targetText(summary.subject)}</b>`
   const smallest = caseBlock(finding.case, `findings/${id}/case.sql`)
   const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)

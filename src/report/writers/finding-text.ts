@@ -23,10 +23,15 @@ export function findingText(finding: FindingSummary, summary: RunSummary): reado
 }
 
 /** What is right and what the subject answered. Without a reference, an oracle says what is right. */
-export function answerLines({ mismatch }: FindingSummary, summary: RunSummary): readonly string[] {
+export function answerLines(
+  { mismatch, subjectAlone }: FindingSummary,
+  summary: RunSummary,
+): readonly string[] {
   const { reference, subject } = sideBySide(mismatch.reference, mismatch.subject)
   return [
-    hasNoReference(summary) ? 'expected' : `reference  ${targetText(summary.reference)}`,
+    subjectAlone || hasNoReference(summary)
+      ? 'expected'
+      : `reference  ${targetText(summary.reference)}`,
     ...valueLines(reference),
     `subject    ${targetText(summary.subject)}`,
     ...valueLines(subject),

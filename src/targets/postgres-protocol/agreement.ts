@@ -26,7 +26,7 @@ export function agreeing(read: () => Promise<Reports>): Promise<Reports> {
 }
 
 /** A node whose state cannot be read is not waited for. */
-function doAgree(reports: Reports): boolean {
+export function doAgree(reports: Reports): boolean {
   const texts = reports.flatMap((report) =>
     report.kind === 'state' ? [JSON.stringify([...report.objects])] : [],
   )

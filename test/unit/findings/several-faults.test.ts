@@ -569,6 +569,35 @@ test('a value that was accepted in a VALUES list stays accepted without one', as
   expect(found).toMatchObject({ cases: [], accepted: ['accepted'] })
 })
 
+const openMisreading: Target['open'] = async (...where) => {
+  const session = await two.honest.open(...where)
+  return {
+    send: (sent, limits) => {
+      const params = sent.params.map(({ text }) => ({
+        type: 'VARCHAR',
+        text: text?.replace('{', '[') ?? '',
+      }))
+      return session.send({ ...sent, params }, limits)
+    },
+    cancel: () => session.cancel(),
+    close: () => session.close(),
+  }
+}
+
+test('a known fault of the result does not hide that a parameter was changed', async () => {
+  const withNull = '-- @delivery extended\n-- @params VARCHAR NULL'
+  const text = `SELECT '';
+${withNull}
+SELECT $1 IS NULL;
+CREATE TABLE t (d VARCHAR);
+${withNull}
+INSERT INTO t VALUES ($1), (NULL);
+SELECT d FROM t GROUP BY 1;`
+  const lie = wrongCells('VARCHAR', (cell) => cell || null)
+  const subject = { ...lyingTarget(two.honest, () => undefined), open: openMisreading }
+  expect((await lookedInto(text, lie, subject)).causes).toBe(2)
+})
+
 test.each([
   [
     'a NULL parameter is taken for an empty text',
@@ -578,20 +607,7 @@ test.each([
   ['the declared type of a parameter is ignored', "INTEGER '1'", ['$1 + 1', 'typeof($1)']],
   ['the text of a parameter is changed', "VARCHAR '{a=1}'", ['$1', '$1::MAP(TEXT, INT)']],
 ])('%s: that is one cause of wrong values and of errors', async (diagnosis, param, values) => {
-  const open: Target['open'] = async (...where) => {
-    const session = await two.honest.open(...where)
-    return {
-      send: (sent, limits) => {
-        const params = sent.params.map(({ text }) => ({
-          type: 'VARCHAR',
-          text: text?.replace('{', '[') ?? '',
-        }))
-        return session.send({ ...sent, params }, limits)
-      },
-      cancel: () => session.cancel(),
-      close: () => session.close(),
-    }
-  }
+  const open = openMisreading
   const text = values
     .map((value) => `-- @delivery extended\n-- @params ${param}\nSELECT ${value};`)
     .join('\n')
