@@ -89,7 +89,12 @@ export class Losses {
 
   /** Says that a statement was lost too often for chance; undefined where it was not. */
   oftenText({ mismatch, evidence }: CaseDifference): string | undefined {
-    const times = this.times.get(culprit(mismatch, evidence.plan)) ?? 0
+    const { subject } = this.sides
+    // A race in the server hits another statement each time, so hangs are counted together.
+    const isHang = mismatch.mismatch === 'hang' && subject instanceof PatientTarget
+    const times = isHang
+      ? subject.times.hangs
+      : (this.times.get(culprit(mismatch, evidence.plan)) ?? 0)
     if (!isUnanswered(mismatch) || times < LOST_OFTEN) return undefined
     return `${mismatch.summary}; ${times} times in this run, and not when it was run again`
   }

@@ -129,3 +129,7 @@ export function isDiskFull(outcome: Outcome | undefined): boolean {
 export function isSuccess(outcome: Outcome | undefined): outcome is Rows | Done {
   return outcome?.kind === 'rows' || outcome?.kind === 'done'
 }
+
+export function isTimeout(outcome: Outcome): boolean {
+  return outcome.kind === 'unknown' && outcome.reason === 'timeout'
+}

@@ -1,4 +1,4 @@
-import { isSuccess, type Reply } from '../model/outcome.js'
+import { isSuccess, isTimeout, type Reply } from '../model/outcome.js'
 import type { Statement } from '../model/statement.js'
 import type { Limits, Session } from '../model/target.js'
 
@@ -20,7 +20,10 @@ export const LONG_SILENCE_MS = 10_000
  * shorter one, because a server that hangs once may do so in every case.
  */
 export class AnswerTimes {
-  private slowestMs = 0
+  /** How many statements were not answered. */
+  hangs = 0
+  /** At each index, the slowest answer to a statement of that `sizeOf`. */
+  private readonly slowest: number[] = []
   /** The texts that were not answered. */
   private readonly silent = new Set<string>()
   /** The time since the last answer during which a request was pending. */
@@ -33,7 +36,7 @@ export class AnswerTimes {
   /** How long the target has answered nobody, if that is much longer than any answer took. */
   get longSilenceMs(): number | undefined {
     const ms = this.waitedMs
-    return ms > Math.max(LONG_SILENCE_MS, this.slowestMs * SLOWER_MAX) ? ms : undefined
+    return ms > Math.max(LONG_SILENCE_MS, this.slowestMs() * SLOWER_MAX) ? ms : undefined
   }
 
   /** Waits for a request. Without `isAnswered`, its result does not show whether the target has answered. */
@@ -53,23 +56,38 @@ export class AnswerTimes {
 
   async send(session: Session, statement: Statement, limits: Limits): Promise<Reply> {
     const startedMs = this.nowMs()
-    const timeoutMs = this.limit(statement.sql, limits.timeoutMs)
+    const timeoutMs = this.limit(statement, limits.timeoutMs)
     const reply = await this.asked(session.send(statement, { ...limits, timeoutMs }), isAnswer)
-    const isHung = reply.outcomes.some(
-      (outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout',
-    )
-    if (isHung && !limits.signal?.aborted) this.silent.add(statement.sql)
+    const isHung = reply.outcomes.some(isTimeout)
+    if (isHung && !limits.signal?.aborted) {
+      this.silent.add(statement.sql)
+      this.hangs += 1
+    }
     // The wait for the rest of a truncated message must not raise later time limits.
     const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
-    if (!isHung && !isBroken) this.slowestMs = Math.max(this.slowestMs, this.nowMs() - startedMs)
+    const size = sizeOf(statement)
+    if (!isHung && !isBroken)
+      this.slowest[size] = Math.max(this.slowestMs(size), this.nowMs() - startedMs)
     return reply
   }
 
-  private limit(sql: string, timeoutMs: number): number {
+  private limit(statement: Statement, timeoutMs: number): number {
     if (this.silent.size === 0) return timeoutMs
-    if (this.silent.has(sql)) return Math.min(timeoutMs, AGAIN_MS)
-    return Math.min(timeoutMs, Math.max(ANSWER_MS_MIN, this.slowestMs * SLOWER_MAX))
+    if (this.silent.has(statement.sql)) return Math.min(timeoutMs, AGAIN_MS)
+    return Math.min(
+      timeoutMs,
+      Math.max(ANSWER_MS_MIN, this.slowestMs(sizeOf(statement)) * SLOWER_MAX),
+    )
   }
+
+  private slowestMs(sizeMax = Infinity): number {
+    return this.slowest.slice(0, sizeMax + 1).reduce((most, ms) => Math.max(most, ms), 0)
+  }
+}
+
+/** The number of digits of its length. A batch of a thousand statements says nothing of how long a single one may take. */
+function sizeOf({ sql, params, copyData }: Statement): number {
+  return String(sql.length + params.length + Object.values(copyData ?? {}).join().length).length
 }
 
 /** A statement that stops at a cancel request has a status, too. */

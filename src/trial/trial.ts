@@ -12,6 +12,7 @@ import type { Check, CheckRecord } from '../model/check.js'
 import type { ClientEvent, ClientGroup } from '../model/client.js'
 import type { Evidence, History } from '../model/history.js'
 import { UNDONE_BY } from '../model/node-control.js'
+import { isTimeout } from '../model/outcome.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import type { Prediction } from '../model/prediction.js'
 import type { Profile } from '../model/profile.js'
@@ -52,6 +53,8 @@ export interface TrialSettings {
    * repeat something.
    */
   readonly repeatsReference?: boolean
+  /** Whether a plan runs once more where only the subject hangs. Set while another mismatch is sought, of which that run says nothing. */
+  readonly retriesHang?: boolean
   /** Called as soon as the subject has lost a connection while a plan used it. */
   readonly onLost?: (lost: LostConnection) => void
   /** Called where the run's time ended before the subject had answered. */
@@ -105,6 +108,9 @@ export async function tryPlan(
     execute(plan, sides.reference, { ...asReference, isAskedLater: true }),
     execute(plan, sides.subject, asSubject),
   )
+  const hangs = ({ records }: History) => records.some(({ outcomes }) => outcomes.some(isTimeout))
+  if (settings.retriesHang && !sides.subject.writersWait && hangs(subject) && !hangs(reference))
+    return tryPlan(plan, sides, oracles, { ...settings, retriesHang: false })
   const { evidence, commits } = await settled({ plan, reference, subject }, sides, {
     settings,
     oracles,

@@ -6,6 +6,8 @@ import type { MutantName } from '../../src/faults/mutants.js'
 import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
 import { EXECUTED_TWICE } from '../../src/findings/attribution/diagnosis.js'
 import { differencesIn } from '../../src/findings/differences.js'
+import { findingEvents } from '../../src/findings/finding-events.js'
+import { findingOf } from '../../src/findings/investigate/finding.js'
 import { lookIntoCase } from '../../src/findings/whole-case.js'
 import { tryPlan } from '../../src/trial/trial.js'
 import { FROM, Recorded } from '../unit/findings/recorded.js'
@@ -125,4 +127,19 @@ test('another fault of prepared statements gets neither of these names', async (
     causes: 1,
     diagnoses: [undefined],
   })
+})
+
+test("another answer of the subject is not recorded as the reference's", async () => {
+  const text = ['simple', 'copy'].map((way) => `-- @delivery ${way}\n-- @same q\nSELECT 'a\\u';`)
+  const { trial, sides } = await tried('copy-out-unescaped', text.join('\n'))
+  const marks = trial.verdicts.flatMap(({ oracle, verdict }) => {
+    if (verdict.kind !== 'mismatch') return []
+    const finding = findingOf({ trial, oracle, mismatch: verdict }, { sides, from: FROM })
+    const closed = findingEvents(finding, 'F1', FROM).find((one) => one.type === 'finding-closed')
+    return [[oracle.name, closed?.subjectAlone]]
+  })
+  expect(marks).toEqual([
+    ['differential', undefined],
+    ['wire', true],
+  ])
 })

@@ -146,7 +146,10 @@ export function withShortTimeout(
   // A server that hangs at times does so in the runs for any other mismatch, too.
   const leastMs = isHang ? 0 : Math.min(settings.timeoutMs, LONG_SILENCE_MS)
   const timeoutMs = Math.max(leastMs, candidateTimeoutMs(settings.timeoutMs, { last: found }))
-  return { ...all, settings: { ...settings, timeoutMs } }
+  return {
+    ...all,
+    settings: { ...settings, timeoutMs, retriesHang: !isUnanswered(found.mismatch) },
+  }
 }
 
 /**

@@ -80,14 +80,17 @@ export function maskRepeats(evidence: Evidence, verdict: Verdict, mask: Differen
   const { oracle, match, mismatch: first } = mask
   if (match?.shows === undefined || oracle.readsLog || oracle.judgesSubjectAlone) return evidence
   const [reference, subject] = [[...evidence.reference.records], [...evidence.subject.records]]
-  const countAt = (at = -1) =>
-    subject[at]?.outcomes.map((one) => one.kind === 'done' && one.affected).join()
-  const said = countAt(first.stepIndex)
-  // The oracle lists no further wrong count of a table, because it may follow from the first.
+  const shapeAt = (at = -1) =>
+    [
+      ...(reference[at]?.outcomes ?? []).map(({ kind }) => kind),
+      subject[at]?.outcomes.map((one) => (one.kind === 'done' ? one.affected : one.kind)),
+    ].join()
+  const said = shapeAt(first.stepIndex)
+  // The oracle lists no further wrong count or needless result of a table, because it may follow from the first.
   const all =
-    first.mismatch === 'affected-rows'
+    first.mismatch === 'affected-rows' || first.mismatch === 'outcome'
       ? subject.flatMap((_, stepIndex) =>
-          stepIndex !== first.stepIndex && countAt(stepIndex) === said
+          stepIndex !== first.stepIndex && shapeAt(stepIndex) === said
             ? { ...first, stepIndex }
             : [],
         )

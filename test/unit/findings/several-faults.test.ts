@@ -7,6 +7,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { diagnosisOf } from '../../../src/findings/attribution/diagnosis.js'
+import { differencesIn } from '../../../src/findings/differences.js'
 import { Findings } from '../../../src/findings/findings.js'
 import { WriteKind } from '../../../src/findings/identity/write-kind.js'
 import { wrongWriteOf } from '../../../src/findings/investigate/wrong-write.js'
@@ -657,4 +658,23 @@ test('a server that finds BEGIN and COMMIT inside of names has one fault', async
   })
   expect(diagnoses).toEqual(Array(2).fill('a keyword inside a statement is taken for its command'))
   expect(causes).toBe(1)
+})
+
+test('a needless result set after each of many writes is not judged once for each, and hides nothing', async () => {
+  const writes = Array.from({ length: 200 }, (_, at) => `INSERT INTO t VALUES (${at});`)
+  const text = ['CREATE TABLE t (i INTEGER);', ...writes, 'SELECT avg(i) FROM t;'].join('\n')
+  const asRows: Lie = (_, { kind }) =>
+    kind === 'done' ? { kind: 'rows', columns: [], rows: [] } : undefined
+  const { causes } = await lookedInto(
+    text,
+    together(
+      asRows,
+      wrongCells('DOUBLE', () => '7'),
+    ),
+  )
+  expect(causes).toBe(2)
+  const subject = lyingTarget(two.honest, asRows)
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
+  expect(differencesIn(trial, duckdb).all.length).toBeLessThan(writes.length / 2)
 })

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { statement } from '../../../src/model/statement.js'
+import type { Session } from '../../../src/model/target.js'
 import { AnswerTimes } from '../../../src/trial/answer-times.js'
 
 /** Each number is the duration of a request in seconds. Requests in brackets get no answer. */
@@ -22,4 +24,24 @@ test.each([
   ['30', undefined],
 ])('the long silence after requests of %s seconds is %s', async (requests, ms) => {
   expect(await silenceAfter(requests)).toBe(ms)
+})
+
+test('a slow batch raises the limit after a hang only for texts as long as it', async () => {
+  let nowMs = 0
+  const times = new AnswerTimes(() => nowMs)
+  const limits: number[] = []
+  const batch = 'DELETE FROM t;'.repeat(1000)
+  const session: Session = {
+    send: async ({ sql }, { timeoutMs }) => {
+      limits.push(timeoutMs)
+      nowMs += sql === batch ? 3000 : 1
+      const silent = { kind: 'unknown', reason: 'timeout', detail: '' } as const
+      return { outcomes: sql === 'SELECT 1' ? [silent] : [], status: 'I' }
+    },
+    cancel: async () => undefined,
+    close: async () => undefined,
+  }
+  for (const sql of [batch, 'SELECT 1', 'SELECT 2', batch])
+    await times.send(session, statement(sql), { timeoutMs: 30_000 })
+  expect(limits).toEqual([30_000, 30_000, 2000, 15_000])
 })

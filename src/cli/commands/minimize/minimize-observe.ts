@@ -13,6 +13,7 @@ import type { Candidate } from '../../../corpus/minimize/candidate.js'
 import { FeatureIndex } from '../../../corpus/minimize/feature-index.js'
 import { middleMsEach, seemsSlow, weightsOf } from '../../../corpus/minimize/weight.js'
 import { assert, UsageError } from '../../../model/errors.js'
+import { isTimeout } from '../../../model/outcome.js'
 import { statementsOf } from '../../../model/plan.js'
 import type { Target } from '../../../model/target.js'
 import { installedDuckDB } from '../../../targets/duckdb/installed.js'
@@ -143,9 +144,7 @@ async function observe(
 ) {
   const { plan } = (await loadCase(file)).case
   const seen = await observePlan(plan, target, settings)
-  const isLate = seen.records.some(({ outcomes }) =>
-    outcomes.some((outcome) => outcome.kind === 'unknown' && outcome.reason === 'timeout'),
-  )
+  const isLate = seen.records.some(({ outcomes }) => outcomes.some(isTimeout))
   return {
     ms: rounded(seen.ms),
     statements: statementsOf(plan).length,
