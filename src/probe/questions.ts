@@ -120,6 +120,13 @@ const TWO_SESSIONS: readonly Plan[] = [
     ['a', 'COMMIT'],
     ['a', ROWS],
   ]),
+  // It reads twice, because a pool may give each statement another connection.
+  planOfSessions([
+    ['a', 'CREATE SCHEMA sales'],
+    ['a', 'USE sales'],
+    ['b', 'SELECT current_schema() AS v'],
+    ['b', 'SELECT current_schema() AS v'],
+  ]),
 ]
 
 const COPY_IN: readonly Statement[] = [

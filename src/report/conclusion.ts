@@ -203,7 +203,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
   return (
     silent && {
       reason: `${silent.oracle} could not judge any case: ${silent.because[0]?.because}`,
-      next: 'do away with the reason, or judge without it: name the others with --oracle',
+      next: 'run it again once that reason is gone, or choose other oracles with --oracle',
     }
   )
 }

@@ -167,6 +167,7 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   crash: (finding) => {
     const { summary, subject } = finding.mismatch
+    if (summary.startsWith('no session ')) return `no session can be opened: ${subject}`
     // The connection may be there still, and the database behind it not.
     return subject.includes('(crash)')
       ? `${summary}: ${statementOf(finding) || 'a statement'}`

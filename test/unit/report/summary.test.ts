@@ -258,7 +258,7 @@ test('what proves nothing says what to do next', () => {
   ]).toEqual([
     'look why lab ended, start it again, and run this once more',
     'give it more time with --duration; a shard may also need more --cases to get one',
-    'do away with the reason, or judge without it: name the others with --oracle',
+    'run it again once that reason is gone, or choose other oracles with --oracle',
     'see below what was left out and why, or name another workload',
     'name another one with --oracle, or a workload that it judges; some judge only with --reference none',
   ])
