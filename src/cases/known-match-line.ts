@@ -1,4 +1,5 @@
 import type { KnownMatch } from '../model/known.js'
+import { staleCause } from '../model/stale.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../model/verdict.js'
 import { splitAtCommas } from '../sql/brackets.js'
 import { tokenize } from '../sql/lexer.js'
@@ -6,7 +7,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|limit|missing|change|uses|after)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|limit|missing|change|uses|after|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -17,6 +18,7 @@ export function readMatch(text: string): KnownMatch | undefined {
   const skeleton = pairs?.get('skeleton')?.trim()
   if (!pairs || !kinds || skeleton === undefined) return undefined
   const { kind: _, types, uses, ...texts } = Object.fromEntries(pairs)
+  if (texts.cause !== staleCause(texts.cause)) return undefined
   // A difference of many clients has no statement.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
   if (isAny && !texts.change && !uses && !texts.shows) return undefined
@@ -60,7 +62,7 @@ export function printMatch(match: KnownMatch): string {
   const { oracle, kinds, skeleton, types, shows, limit, missing, change, uses, after } = match
   const quoted = {
     ...{ types: types?.join(', '), shows, limit, missing },
-    ...{ change, uses: uses?.join(' '), after },
+    ...{ change, uses: uses?.join(' '), after, cause: match.cause },
   }
   return [
     ...(oracle === undefined ? [] : [`oracle=${oracle}`]),

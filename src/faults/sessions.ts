@@ -119,7 +119,9 @@ export function ofPlaces(
       const self: Interceptor = async (asked, talk) => {
         count += 1
         const isVictim = place && place.by !== self && talk.status === 'I' && isDue(count)
-        if (place && isVictim) await talk.ask(place.sql)
+        // The rows of a COPY are a request, too, and no statement may come between them.
+        if (place && isVictim && !asked.frames.some(({ type }) => 'dcf'.includes(type)))
+          await talk.ask(place.sql)
         const answer = await pass(asked, talk)
         const sql = asked.statements.findLast((one) => moves.test(one.sql))?.sql
         if (sql !== undefined) place = { by: self, sql }

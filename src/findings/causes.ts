@@ -1,4 +1,5 @@
 import { type Plan, statementsOf } from '../model/plan.js'
+import { staleCause } from '../model/stale.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
 import { featuresOfCase, tellingIn, withoutTypes } from './identity/case-features.js'
@@ -95,6 +96,9 @@ export class Causes {
    * cause, which is its own where no earlier finding has the same.
    */
   add(finding: FoundCase, first: DifferenceKey, key: DifferenceKey): string {
+    const stale = staleCause(finding.attribution?.diagnosis)
+    this.explain(finding.id, [stale])
+    if (stale) return finding.id
     const traits = traitsOf(finding, key)
     const alike = alikeOf(first)
     const same = this.sameAs(traits)

@@ -75,7 +75,10 @@ export function findingEvents(
 /** An end state has only digests, so the rows are shown in their place. */
 function withRows({ mismatch, write, trial, oracle }: Finding) {
   const judge = trial.verdicts.find((one) => one.oracle.name === oracle)?.oracle
-  const asJudged = { mismatch, ...(judge?.judgesSubjectAlone && { subjectAlone: true }) }
+  const asJudged = {
+    mismatch,
+    ...((judge?.judgesSubjectAlone || mismatch.mismatch === 'nodes') && { subjectAlone: true }),
+  }
   if (!write) return asJudged
   const { stepIndex, table, summary, reference, subject } = write
   const shown =

@@ -20,6 +20,7 @@ import {
 } from './investigate/investigate.js'
 import { oneAfterAnother } from './investigate/one-after-another.js'
 import {
+  asStale,
   STALENESSES,
   type Staleness,
   staleAnswer,
@@ -173,16 +174,15 @@ export class Investigator {
     return true
   }
 
-  private async reported({ diagnosis, blame }: Staleness, asked: WaitingDifference) {
+  private async reported(staleness: Staleness, asked: WaitingDifference) {
     const { place, investigation } = this
     const alone = await isolated(asked, { ...place, investigation })
     const how = { ...investigation, oracles: alone.oracles, isBriefIfFlaky: false }
     const found = await investigate(alone, place.origin, place.sides, how)
     if (found.kind !== 'finding') return undefined
-    const { votes = [] } = found.attribution ?? {}
-    const attribution = { diagnosis, blame, sentence: `${blame}: ${diagnosis}`, votes }
-    const id = place.conclude(await triedOnBaseline({ ...found, attribution }, alone.oracles, how))
-    return id ?? place.known.ofFinding(found, keyOfFinding(found, place.sides))
+    const finding = asStale(staleness, found, this.waiting.trial.evidence.plan)
+    const id = place.conclude(await triedOnBaseline(finding, alone.oracles, how))
+    return id ?? place.known.ofFinding(finding, keyOfFinding(finding, place.sides))
   }
 
   private async wrongOf(writes: readonly WrongWrite[], inTurn: MismatchTrial) {

@@ -1,6 +1,7 @@
 import { CLOSES_ALL } from '../judge/outage.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
+import { STALE } from '../model/stale.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import { RAW_BYTES } from '../report/headline.js'
 import { isOfOneValue } from '../sql/one-value.js'
@@ -174,15 +175,13 @@ export function behindClientsOf({ clients }: Plan, key: DifferenceKey): readonly
   const isOfRead = key.kind === 'stale-read' || gravityOf(key.kind) === gravityOf('value')
   return [
     twice,
-    isOfRead && STALE_READS,
+    isOfRead && STALE.node,
     ofContents,
     ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis),
   ]
 }
 
 const AFTER_FAULT = /^\S+ after /
-
-export const STALE_READS = 'a node gives stale reads'
 
 export const BETWEEN_SESSIONS = 'wrong rows that need two sessions'
 

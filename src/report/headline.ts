@@ -1,4 +1,5 @@
 import { aroundChange, clip } from '../model/clip.js'
+import { staleCause } from '../model/stale.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { isOfOneValue } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
@@ -43,6 +44,8 @@ export interface Headlined {
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
 export function headlineOf(finding: Headlined): string {
   const { mismatch, oracle = '' } = finding
+  const stale = staleCause(finding.diagnosis)
+  if (stale) return `${stale}; a small question of goldeneye shows it in place of the case`
   const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
   const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence

@@ -1,5 +1,6 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
 import type { Plan } from '../../model/plan.js'
+import { staleCause } from '../../model/stale.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
@@ -27,6 +28,7 @@ export class KnownDifferences {
   /** By mismatch before its reduction: the known difference that it turned out to be; undefined for anything else. */
   private readonly learnt = new Map<string, KnownCase | undefined>()
   private readonly all: readonly KnownCase[]
+  private readonly ofCauses: readonly KnownCase[]
   private readonly unsent: ReadonlyMap<string, KnownCase>
   private readonly byAnswers: ReadonlyMap<string, KnownCase>
   /** The known differences with `after`. `find` skips them, because only a run can show that a write has left wrong rows. */
@@ -39,7 +41,8 @@ export class KnownDifferences {
         return at === undefined ? [] : [[one, new WriteKind(one.case.plan, at, needsTypes)]]
       }),
     )
-    const others = all.filter(({ known }) => known.match.after === undefined)
+    const others = all.filter(({ known }) => (known.match.after ?? known.match.cause) === undefined)
+    this.ofCauses = all.filter(({ known }) => known.match.cause !== undefined)
     // The most specific ones come first, so that a mismatch is not attributed to a more general one.
     this.all = others.sort((one, other) => breadth(one) - breadth(other))
     const covering = this.all.filter(coversAllThatCanBeSeen)
@@ -52,7 +55,7 @@ export class KnownDifferences {
   }
 
   get isEmpty(): boolean {
-    return this.all.length + this.writes.size === 0
+    return this.all.length + this.writes.size + this.ofCauses.length === 0
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
@@ -65,10 +68,12 @@ export class KnownDifferences {
    * `match` does: any INSERT that counts wrong rows has the same. All else that `match` says must hold, because a person may have changed it.
    */
   ofFinding(
-    { id, status }: Pick<Finding, 'id' | 'status'>,
+    { id, status, attribution }: Pick<Finding, 'id' | 'status' | 'attribution'>,
     key: DifferenceKey,
   ): KnownCase | undefined {
     if (status === 'unconfirmed') return undefined
+    const cause = staleCause(attribution?.diagnosis)
+    if (cause) return this.ofCauses.find(({ known }) => known.match.cause === cause)
     return (
       this.find(key) ??
       this.all.find(({ case: { header }, known: { match } }) => {
@@ -94,7 +99,7 @@ export class KnownDifferences {
   learn(key: DifferenceKey, known: KnownCase | undefined): void {
     const name = nameOf(key)
     const isTorn = this.learnt.has(name) && this.learnt.get(name) !== known
-    this.learnt.set(name, isTorn ? undefined : known)
+    this.learnt.set(name, isTorn || known?.known.match.cause ? undefined : known)
   }
 
   /** The plan without the queries whose answers are known to differ and can show nothing new. */

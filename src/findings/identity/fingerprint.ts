@@ -31,7 +31,11 @@ export interface FindingFacts {
  * times and row numbers are left out, so the same finding has the same id in every run.
  */
 export function fingerprint(facts: FindingFacts): string {
-  const text = JSON.stringify([FINGERPRINT_VERSION, ...identity(facts)])
+  return idOf(identity(facts))
+}
+
+export function idOf(parts: readonly unknown[]): string {
+  const text = JSON.stringify([FINGERPRINT_VERSION, ...parts])
   return `GE-${createHash('sha256').update(text).digest('hex').slice(0, DIGITS)}`
 }
 

@@ -1,15 +1,18 @@
 import type { ExecutionObserver } from '../../execute/execute.js'
 import { type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
+import { STALE } from '../../model/stale.js'
 import type { Statement } from '../../model/statement.js'
 import { firstCell } from '../../targets/first-cell.js'
 import { agreeing, doAgree } from '../../targets/postgres-protocol/agreement.js'
 import { type Sides, type Trial, tryPlan } from '../../trial/trial.js'
 import type { Blame } from '../attribution/votes.js'
 import { type CaseDifference, differencesIn } from '../differences.js'
+import { idOf } from '../identity/fingerprint.js'
 import type { LookPlace } from '../isolate.js'
-import { isOfStored, mayFollowWrite, STALE_READS } from '../looks.js'
+import { isOfStored, mayFollowWrite } from '../looks.js'
+import type { Finding } from './finding.js'
 
-/** A fault by which a statement gets an answer that was right earlier. It looks different in every statement. */
+/** How one of the faults in STALE is recognised. It looks different in every statement. */
 export interface Staleness {
   readonly diagnosis: string
   readonly blame: Blame
@@ -28,7 +31,7 @@ const ROUNDS = 10
 
 export const STALENESSES: readonly Staleness[] = [
   {
-    diagnosis: STALE_READS,
+    diagnosis: STALE.node,
     blame: 'node',
     mayCause: ({ key, mismatch, evidence: { plan } }, { subject, profile }) => {
       // With local reads, all sessions stay on the leader.
@@ -43,13 +46,8 @@ export const STALENESSES: readonly Staleness[] = [
       sessions: plan.sessions.map((one) => ({ ...one, node: 'leader' })),
     }),
   },
-  ofPrepared('a prepared statement repeats its first answer', [
-    TABLE,
-    ['a', READ],
-    ['a', WRITE],
-    ['a', READ],
-  ]),
-  ofPrepared("sessions overwrite each other's prepared statements", [
+  ofPrepared(STALE.repeated, [TABLE, ['a', READ], ['a', WRITE], ['a', READ]]),
+  ofPrepared(STALE.overwritten, [
     ['a', 'SELECT 1000 AS i'],
     ['b', 'SELECT 2000 AS i'],
     ['a', 'SELECT 1000 AS i'],
@@ -95,12 +93,15 @@ function sentAs(
   return { ...plan, steps }
 }
 
-/**
- * Asks the question, and gives its first answer that was right earlier and is right with the workaround. The nodes must agree in
- * the end, or else a write was lost and not late.
- */
-export async function staleAnswer(staleness: Staleness, place: LookPlace) {
-  const question = staleness.question(place.sides)
+/** Asks the question, and gives its first stale answer. With the workaround there must be none. */
+export async function staleAnswer({ question, workaround }: Staleness, place: LookPlace) {
+  const plan = question(place.sides)
+  const shown = await firstStale(plan, place)
+  return shown && !(await firstStale(workaround(plan), place)) ? shown : undefined
+}
+
+/** The nodes must agree in the end, or else a write was lost and not late. */
+async function firstStale(question: Plan, place: LookPlace) {
   const { trial, all, doNodesAgree } = await caughtUp(question, place)
   const { reference, subject } = trial.evidence
   const difference = all.find(({ key, mismatch: { stepIndex = 0 } }) => {
@@ -108,9 +109,17 @@ export async function staleAnswer(staleness: Staleness, place: LookPlace) {
     const earlier = reference.records.slice(0, stepIndex).map((one) => firstCell(one.outcomes[0]))
     return key.kind === 'value' && said !== undefined && earlier.includes(said)
   })
-  if (!difference || !doNodesAgree) return undefined
-  const shown = { difference, others: all, trial }
-  return (await workedAround(staleness, shown, place)) && shown
+  return difference && doNodesAgree ? { difference, others: all, trial } : undefined
+}
+
+/** The finding of a question, named by its fault. `plan` is the case that has led to it. */
+export function asStale({ diagnosis, blame }: Staleness, found: Finding, plan: Plan): Finding {
+  const { votes = [] } = found.attribution ?? {}
+  const attribution = { diagnosis, blame, sentence: `${blame}: ${diagnosis}`, votes }
+  const id = idOf([diagnosis])
+  const header = { ...found.case.header, finding: id }
+  const cases = { case: { ...found.case, header }, original: { header, plan } }
+  return { ...found, ...cases, id, signature: [diagnosis], attribution }
 }
 
 /** A trial of the case with the workaround; undefined where it still has the difference. */

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
-import { STALE_READS } from '../../../src/findings/looks.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
+import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
+import type { KnownMatch } from '../../../src/model/known.js'
 import type { Outcome } from '../../../src/model/outcome.js'
+import { STALE } from '../../../src/model/stale.js'
 import type { Target } from '../../../src/model/target.js'
 import { type Lie, lyingTarget, wrongCells } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
@@ -45,7 +49,7 @@ SELECT 1.5::DOUBLE;`
 test('missing rows and an old value on a follower are one finding, which blames no write', async () => {
   expect(await lookInto(CASE, honest, withFollower(behind))).toMatchObject({
     causes: 1,
-    diagnoses: [STALE_READS],
+    diagnoses: [STALE.node],
     writes: [undefined],
   })
 })
@@ -59,4 +63,31 @@ test('a value that was never right is not stale', async () => {
   const follower = withFollower(() => wrongCells('INTEGER', (cell) => `${Number(cell) - 1}`))
   const { diagnoses } = await lookInto(CASE, honest, follower)
   expect(new Set(diagnoses)).toEqual(new Set([undefined]))
+})
+
+test('old answers that the leader gives, too, are not blamed on a node', async () => {
+  const cluster = withFollower(() => honest)
+  const open: Target['open'] = (...where) => lyingTarget(cluster, behind()).open(...where)
+  const { diagnoses } = await lookInto(CASE, honest, { ...cluster, open })
+  expect(new Set(diagnoses)).toEqual(new Set([undefined]))
+})
+
+const MATCH = `oracle=differential kind=value skeleton="SELECT i1 FROM i2" cause="${STALE.node}"`
+
+test('an accepted cause covers its stale reads, and no other wrong answer to the same query', async () => {
+  const known = { issue: 'i', reason: 'r', applies: [], match: readMatch(MATCH) as KnownMatch }
+  const file = { name: 'lag', file: 'lag.sql', known, case: parseCase(CASE, 'lag.sql') }
+  const on = (text: string, lie: () => Lie) =>
+    lookInto(text, honest, withFollower(lie), undefined, new KnownDifferences([file]))
+  expect(await on(CASE, behind)).toMatchObject({ causes: 0, accepted: ['lag'] })
+  const once = CASE.slice(0, CASE.indexOf('SELECT max'))
+  expect(await on(once, () => wrongCells('INTEGER', () => '7'))).toMatchObject({
+    causes: 1,
+    accepted: [],
+  })
+})
+
+test('a match is written with its cause, and one with an unknown cause is refused', () => {
+  expect(printMatch(readMatch(MATCH) as KnownMatch)).toBe(MATCH)
+  expect(readMatch(MATCH.replace('stale', 'late'))).toBeUndefined()
 })

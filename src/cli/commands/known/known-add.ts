@@ -49,7 +49,10 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   const known = knownCase(found, said, flags)
   const { change, skeleton, shows, after } = known.header.known.match
   const there = accepted.find(
-    ({ known: { match } }) => covers(match, found.sighting) && (match.after ?? after) === after,
+    ({ known: { match } }) =>
+      covers(match, found.sighting) &&
+      (match.after ?? after) === after &&
+      match.cause === found.cause,
   )
   if (there) {
     printLine(`this is a known difference already: ${there.file}`)
@@ -58,7 +61,7 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
       noteLine('its issue and reason stay as they are; to change them, edit that file')
     return EXIT.agree
   }
-  const cause = change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
+  const cause = found.cause ?? change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
   const otherwise =
     (cause && slugged(cause)) ||
     slugOf(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })

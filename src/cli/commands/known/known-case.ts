@@ -6,6 +6,7 @@ import type { DifferenceKey } from '../../../findings/identity/difference-key.js
 import { WriteKind } from '../../../findings/identity/write-kind.js'
 import type { Case } from '../../../model/case.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
+import { staleCause } from '../../../model/stale.js'
 import type { TargetFacts } from '../../../model/target.js'
 import { MISMATCH_KINDS } from '../../../model/verdict.js'
 import type { FindingSummary } from '../../../report/findings.js'
@@ -47,6 +48,7 @@ export interface Observed {
   readonly stepIndex: number | undefined
   /** The step of a smallest case that leaves wrong rows. */
   readonly writeIndex?: number
+  readonly cause?: string
   readonly hasRightRows?: boolean
   readonly answers: readonly string[]
   readonly profile: string
@@ -77,6 +79,7 @@ export function knownCase(
     ...(hasShows && { shows }),
     ...(limit !== undefined && { limit }),
     ...(!isUpgrade && afterOf(found)),
+    ...(found.cause !== undefined && { cause: found.cause }),
   }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
   const known = { ...said, applies, match, ...(answers.length > 0 && { answers }) }
@@ -104,6 +107,7 @@ export function recorded({ finding, run }: RecordedFinding): Observed | undefine
     writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
     hasRightRows:
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
+    cause: staleCause(finding.diagnosis),
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),
