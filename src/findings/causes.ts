@@ -55,6 +55,8 @@ type Features = ReadonlySet<string>
 
 const NOTHING: Features = new Set()
 const FLEETING: Features = new Set(['fleeting'])
+/** A wrong result makes a cast or a function around it fail. */
+const COMPUTES_WRONG = 'computes wrong'
 const ANY_WRITE = 'any write'
 
 /**
@@ -140,7 +142,10 @@ export class Causes {
       (finding.status === 'flaky' && isFleeting(finding) ? this.fleeting(key) : undefined)
     if (likely !== undefined || !finding.reduction) return likely
     const before = () => featuresOfCase({ ...plan, steps: plan.steps.slice(0, -1) })
-    const upstream = this.find(upstreamOf(plan, key, finding.reduction.minimal), before)
+    const { minimal } = finding.reduction
+    const upstream =
+      this.find(upstreamOf(plan, key, minimal), before) ??
+      this.find([minimal && isOfStored(key) && COMPUTES_WRONG], () => features)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
     return this.lastLike(first) ?? this.fleeting(key)
   }
@@ -172,6 +177,7 @@ export class Causes {
       if (isOfTwo && family === OF_CONTENTS) this.explain(id, [BETWEEN_SESSIONS])
       const isStored = write !== undefined || key.kind === 'state'
       if (isStored && tellingIn(needs).length > 0) this.explain(id, [STORES_WRONG], needs)
+      if (computed && !selectsValue(plan, key)) this.explain(id, [COMPUTES_WRONG], needs)
       if (write) this.explain(id, [write.look, write.isByCount && ANY_WRITE], write.needs)
     }
     // A node that misses plain writes, or misses writes at random, differs from the others after every long case.

@@ -151,6 +151,9 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (text === undefined) return `a wrong value of type ${types}${manner}: ${summary}${where}`
     const needs = sighting?.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
     const sent = `${right} is sent as ${text || 'an empty text'}${needs}`
+    // If no literal shows it, the engine has computed the text: 1 // 2 gives 0.5.
+    if (finding.reduced?.minimal && sighting?.uses?.length && !isOfOneValue(sighting) && !reads)
+      return `a wrong value of type ${types}: ${sent}`
     // Only where a client was seen to misread such a text is that claimed.
     return reads === undefined || reads.startsWith(' (oid ')
       ? `values of type ${types} are not written as PostgreSQL or DuckDB writes them: ${sent}`

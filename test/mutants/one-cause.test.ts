@@ -143,3 +143,16 @@ test("another answer of the subject is not recorded as the reference's", async (
     ['wire', true],
   ])
 })
+
+test('a USE that reaches another session is named', async () => {
+  const text = `CREATE SCHEMA o;\nUSE o;\n-- @session b\n${'SELECT current_schema();\n'.repeat(2)}`
+  expect(await lookedInto('alias-leaks', text)).toMatchObject({
+    causes: 1,
+    diagnoses: ['the search path of one session reaches another'],
+  })
+})
+
+test('an error around a wrongly computed value has its cause', async () => {
+  const text = 'SELECT 1 // 2;\nSELECT [7][1 // 1];'
+  expect((await lookedInto('integer-division-keeps-fraction', text)).causes).toBe(1)
+})

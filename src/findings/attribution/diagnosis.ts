@@ -55,6 +55,7 @@ export async function diagnosisOf(
     ...(older ? [{ diagnosis: OLDER_TRANSACTION, plan: evidence.plan, watch: older }] : []),
     ...(await ofParameters(evidence.plan, subject, settings)),
     ...executedTwice(evidence.plan, settings),
+    ...movedByOther(found, settings),
     ...committingAtClose(evidence),
     ...snapshotAtBegin(evidence.plan),
     ...withoutEffect(evidence, found.mismatch),
@@ -199,19 +200,34 @@ function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[] {
     statement(insert, { delivery }),
     statement('SELECT count(*) FROM t'),
   ])
-  const watch: ExecutionObserver = {
+  const watch = sendingBefore(at, step, limits)
+  const proof: Hypothesis['proof'] = { question, holds: ([count]) => count === '2' }
+  return [{ diagnosis: EXECUTED_TWICE, plan, watch, proof }]
+}
+
+function movedByOther({ trial, mismatch }: FoundMismatch, limits: Limits): readonly Hypothesis[] {
+  const { plan } = trial.evidence
+  const { stepIndex = 0 } = mismatch
+  const { session = '' } = plan.steps[stepIndex] ?? {}
+  const steps = plan.steps.slice(0, stepIndex).filter((one) => one.session !== session)
+  const moves = statementsOf({ ...plan, steps }).findLast(({ sql }) => MOVES.test(sql))
+  const watch = moves && sendingBefore(stepIndex, { session, statement: moves }, limits)
+  return watch ? [{ diagnosis: 'the search path of one session reaches another', plan, watch }] : []
+}
+
+const MOVES = /^\s*(?:USE|SET\s+(?:search_path|schema))\b/i
+
+function sendingBefore(
+  stepIndex: number,
+  sent: { readonly session: string; readonly statement: Statement },
+  limits: Limits,
+): ExecutionObserver {
+  return {
     before: async ({ records, sessions }) => {
-      if (records.length === at) await sessions.get(step.session)?.send(step.statement, limits)
+      if (records.length === stepIndex)
+        await sessions.get(sent.session)?.send(sent.statement, limits)
     },
   }
-  return [
-    {
-      diagnosis: EXECUTED_TWICE,
-      plan,
-      watch,
-      proof: { question, holds: ([count]) => count === '2' },
-    },
-  ]
 }
 
 /** A smallest case has fewer. One that has more was not reduced to its end. */
