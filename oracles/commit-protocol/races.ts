@@ -110,7 +110,7 @@ function isRaceState({ failure }: FailedStep): boolean {
 }
 
 /** The DuckLake client looks for a word in the error of a lost race, and all other clients for a SQLSTATE. */
-function errorOf({ id, end }: RefusedAttempt): readonly Mismatch[] {
+function errorOf({ id, beganAt, end }: RefusedAttempt): readonly Mismatch[] {
   const common = {
     kind: 'mismatch',
     mismatch: 'error-class',
@@ -119,6 +119,8 @@ function errorOf({ id, end }: RefusedAttempt): readonly Mismatch[] {
     ignored: [],
   } as const
   if (LOST_TO_ALTER.test(end.failure.message)) return []
+  // The endpoint has not ended an earlier transaction, so this attempt never came to the race.
+  if (beganAt === end.stepIndex && /transaction is aborted/i.test(end.failure.message)) return []
   if (!hasWord(end)) {
     const summary =
       `the error of the lost race for snapshot ${id} has none of the words for which a DuckLake client retries: ` +

@@ -30,7 +30,7 @@ const PLAIN_QUERIES = [
 
 export interface TemplateSearch {
   readonly run: (plan: Plan) => Promise<Trial>
-  /** Called before every run; the search ends when it returns true. */
+  /** Called before every run; once it returns true, at most one more plan is tried. */
   readonly shouldStop?: () => boolean
 }
 
@@ -51,8 +51,11 @@ export async function tryTemplates(
 ): Promise<TemplateSearchResult> {
   const wanted = wayOf(found, profile)
   let executions = 0
-  for (const plan of simplestPlans(found, profile.types)) {
-    if (shouldStop()) break
+  const plans = simplestPlans(found, profile.types)
+  // The whole value in its own delivery comes last and nearly always shows it. Without it, a slow server leaves a wide row.
+  const surest = found.mismatch.mismatch === 'value' && plans.at(-1)
+  for (const plan of plans) {
+    if (shouldStop() && plan !== surest) continue
     executions += 1
     const trial = await unlessCutShort(() => run(plan))
     if (!trial) break

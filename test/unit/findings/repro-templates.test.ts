@@ -274,3 +274,19 @@ test('a value that is never answered is found in the text, where the answer of t
   })
   expect(statements).toEqual(["simple SELECT '24:00:00'::TIME"])
 })
+
+test('when the time is over, the whole wrong value is still tried alone', async () => {
+  const answers: Answers = () => [rows(['INTEGER[]', '[1, 2]']), rows(['INTEGER[]', '[1, 3]'])]
+  const trial = judged(evidenceOf(planOf(statement('SELECT v FROM t')), answers))
+  const found = mismatchOf(trial)
+  if (!found) throw new Error('the case shows nothing')
+  const run = async (plan: Plan) => judged(evidenceOf(plan, answers))
+  const { shown, executions } = await tryTemplates({ trial, ...found }, lab, {
+    run,
+    shouldStop: () => true,
+  })
+  expect(executions).toBe(1)
+  expect(shown?.trial.evidence.plan.steps).toMatchObject([
+    { statement: { sql: "SELECT '[1, 2]'::INTEGER[]" } },
+  ])
+})

@@ -91,6 +91,15 @@ describe('a history as it should be', () => {
       [...RACE, ['b', 'COMMIT', refused('40001', 'another transaction has altered this table')]],
     ],
     [
+      'a write that meets an earlier, aborted transaction has lost no race',
+      [
+        ['a', BEGIN],
+        ['a', batch(1)],
+        ['b', batch(1), refused('XX000', 'Current transaction is aborted'), 'I'],
+        ['a', 'COMMIT'],
+      ],
+    ],
+    [
       'an error that is no race has no words for it',
       [
         ['a', BEGIN],
