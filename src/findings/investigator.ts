@@ -166,11 +166,24 @@ export class Investigator {
     }
     const without = await workedAround(staleness, waiting, where)
     if (!without) return false
+    if (asked && (await this.isAcceptedAsItIs())) return true
     if (asked) place.stale.set(staleness, await this.reported(staleness, { ...waiting, ...asked }))
     const cause = place.stale.get(staleness)
     if (!cause) return false
     place.follows(cause, trial, difference.mismatch.stepIndex ?? Infinity)
     await place.consider(without)
+    return true
+  }
+
+  /** Earlier versions have accepted a stale answer by its smallest statement, or by the write before it. */
+  private async isAcceptedAsItIs(): Promise<boolean> {
+    const { known, sides, writes, conclude } = this.place
+    const accepted = writes.filter(({ cause }) => typeof cause !== 'string')
+    if (await this.followsFrom(accepted, this.found)) return true
+    const own = known.mayBecomeKnown(this.waiting.difference.key) && (await this.investigated())
+    if (own === false || own.kind !== 'finding' || !known.ofFinding(own, keyOfFinding(own, sides)))
+      return false
+    conclude(own)
     return true
   }
 

@@ -34,6 +34,8 @@ export class Losses {
   private waiting: { readonly lost: LostConnection; readonly from: CaseId }[] = []
   /** By the text of a statement: how often it was not answered. */
   private readonly times = new Map<string, number>()
+  /** A race in the server hits another statement each time, so hangs are counted together. */
+  private hangs = 0
   /** The texts that were written down when their connection was lost. */
   private readonly written = new Set<string>()
   /** The unanswered statement that is run again just now, so that it is lost again. */
@@ -89,12 +91,8 @@ export class Losses {
 
   /** Says that a statement was lost too often for chance; undefined where it was not. */
   oftenText({ mismatch, evidence }: CaseDifference): string | undefined {
-    const { subject } = this.sides
-    // A race in the server hits another statement each time, so hangs are counted together.
-    const isHang = mismatch.mismatch === 'hang' && subject instanceof PatientTarget
-    const times = isHang
-      ? subject.times.hangs
-      : (this.times.get(culprit(mismatch, evidence.plan)) ?? 0)
+    const lost = this.times.get(culprit(mismatch, evidence.plan)) ?? 0
+    const times = mismatch.mismatch === 'hang' ? this.hangs : lost
     if (!isUnanswered(mismatch) || times < LOST_OFTEN) return undefined
     return `${mismatch.summary}; ${times} times in this run, and not when it was run again`
   }
@@ -114,6 +112,7 @@ export class Losses {
     seen: readonly CaseDifference[],
     settings: TrialSettings,
   ): Promise<readonly WaitingDifference[]> {
+    this.hangs += seen.filter(({ key, known }) => key.kind === 'hang' && !known).length
     const texts = new Set(seen.map(({ mismatch, evidence }) => culprit(mismatch, evidence.plan)))
     const open = this.waiting.splice(0).filter(({ lost }) => !texts.has(lostStatement(lost)))
     if (seen.some(({ mismatch }) => isOutage(mismatch))) return []

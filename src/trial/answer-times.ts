@@ -20,8 +20,6 @@ export const LONG_SILENCE_MS = 10_000
  * shorter one, because a server that hangs once may do so in every case.
  */
 export class AnswerTimes {
-  /** How many statements were not answered. */
-  hangs = 0
   /** At each index, the slowest answer to a statement of that `sizeOf`. */
   private readonly slowest: number[] = []
   /** The texts that were not answered. */
@@ -59,10 +57,7 @@ export class AnswerTimes {
     const timeoutMs = this.limit(statement, limits.timeoutMs)
     const reply = await this.asked(session.send(statement, { ...limits, timeoutMs }), isAnswer)
     const isHung = reply.outcomes.some(isTimeout)
-    if (isHung && !limits.signal?.aborted) {
-      this.silent.add(statement.sql)
-      this.hangs += 1
-    }
+    if (isHung && !limits.signal?.aborted) this.silent.add(statement.sql)
     // The wait for the rest of a truncated message must not raise later time limits.
     const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
     const size = sizeOf(statement)

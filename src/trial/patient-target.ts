@@ -36,7 +36,7 @@ export class PatientTarget implements Target {
   survived = 0
   /** Whether the target was ever unreachable when a case began. */
   hasBeenAway = false
-  readonly times: AnswerTimes
+  private readonly times: AnswerTimes
 
   constructor(
     private readonly target: Target,

@@ -2,6 +2,7 @@ import type { ExecutionObserver } from '../../execute/execute.js'
 import { type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
 import { STALE } from '../../model/stale.js'
 import type { Statement } from '../../model/statement.js'
+import { isAbsent } from '../../targets/absent.js'
 import { firstCell } from '../../targets/first-cell.js'
 import { agreeing, doAgree } from '../../targets/postgres-protocol/agreement.js'
 import { type Sides, type Trial, tryPlan } from '../../trial/trial.js'
@@ -95,6 +96,10 @@ function sentAs(
 
 /** Asks the question, and gives its first stale answer. With the workaround there must be none. */
 export async function staleAnswer({ question, workaround }: Staleness, place: LookPlace) {
+  const { profile, reference } = place.sides
+  // The questions write, so they need a schema of their own.
+  const mayAsk = profile.capabilities.has('schemas') && profile.capabilities.has('multi-session')
+  if (!mayAsk || isAbsent(reference.facts)) return undefined
   const plan = question(place.sides)
   const shown = await firstStale(plan, place)
   return shown && !(await firstStale(workaround(plan), place)) ? shown : undefined

@@ -5,7 +5,6 @@ import { KnownDifferences } from '../../../src/findings/accepted/known-differenc
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { PatientTarget } from '../../../src/trial/patient-target.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
@@ -16,9 +15,7 @@ const SILENT: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'no answer
 
 async function findingsOf(text: string, lie: Lie) {
   const still = { nowMs: () => 0, signal: new AbortController().signal }
-  const nothing = async () => undefined
-  const patience = { ...still, pause: nothing, onAway: nothing, onGone: nothing }
-  const subject = new PatientTarget(lyingTarget(two.honest, lie), patience)
+  const subject = lyingTarget(two.honest, lie)
   const sides = { reference: two.reference, subject, profile: duckdb }
   const [oracles, known, record] = [[differential], new KnownDifferences([]), new Recorded()]
   const how = { settings: two.settings, confirm: 3, reduceBudgetMs: 0, perturbed: async () => [] }
@@ -40,13 +37,18 @@ test('a hang in every other run does not make a wrong value flaky', async () => 
   expect(await findingsOf('SELECT 1.5::DOUBLE;', lie)).toMatchObject([{ seen: 3, of: 3 }])
 })
 
-test.each([
-  [1, undefined],
-  [3, expect.stringContaining('3 times in this run')],
-])('hangs that do not come again count only where there are three: %i', async (hangs, observed) => {
-  const found = await findingsOf(
-    'SELECT 1;\nSELECT 2;\nSELECT 3;',
-    hangsAt((count) => count <= hangs),
-  )
-  expect(found.map((one) => one.observed)).toEqual([observed])
+test('of hangs that do not come again, the third one counts', async () => {
+  const texts = ['SELECT 1', "SELECT 'a'", 'SELECT NULL']
+  const times = new Map<string, number>()
+  // The first run has all statements. Each further part begins one later, and its first statement hangs once.
+  const lie: Lie = (sql) => {
+    times.set(sql, (times.get(sql) ?? 0) + 1)
+    return times.get(sql) === texts.indexOf(sql) + 1 ? SILENT : undefined
+  }
+  const found = await findingsOf(texts.join(';\n'), lie)
+  expect(found.map((one) => one.observed)).toEqual([
+    undefined,
+    undefined,
+    expect.stringContaining('3 times in this run'),
+  ])
 })

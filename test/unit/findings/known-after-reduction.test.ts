@@ -165,15 +165,19 @@ test('two kinds of one statement: what is accepted of its types does not hide it
 })
 
 test('a slow machine does not turn an accepted difference into a finding', async () => {
-  const text = `${TABLE}\nSELECT d, s, i + 1 AS j FROM t WHERE s <> 'y' ORDER BY d;`
+  const text = `${TABLE}\nSELECT d, s, i + 1::BIGINT AS j FROM t WHERE s <> 'y' ORDER BY d;`
+  // A hurried search gets as far as the BIGINT alone, and not to the simpler type.
+  const lie = together(
+    ...['INTEGER', 'BIGINT'].map((type) => wrongCells(type, (cell) => `${Number(cell) + 1}`)),
+  )
   const slowly = (known: KnownDifferences) => {
     let ticks = 0
-    return follow(text, wrongInteger, known, SMALLER, () => {
+    return follow(text, lie, known, SMALLER, () => {
       ticks += 1
       return ticks
     })
   }
-  const unhurried = await follow(text, wrongInteger, NOTHING_KNOWN, SMALLER)
+  const unhurried = await follow(text, lie, NOTHING_KNOWN, SMALLER)
   const known = new KnownDifferences([accept(unhurried.sighting as DifferenceKey, 'integers')])
   const hurried = await slowly(NOTHING_KNOWN)
   expect(hurried.sighting?.skeleton).not.toBe(unhurried.sighting?.skeleton)

@@ -91,3 +91,18 @@ test('a match is written with its cause, and one with an unknown cause is refuse
   expect(printMatch(readMatch(MATCH) as KnownMatch)).toBe(MATCH)
   expect(readMatch(MATCH.replace('stale', 'late'))).toBeUndefined()
 })
+
+test('a stale read that an earlier version has accepted by its smallest statement stays accepted', async () => {
+  const match = readMatch(MATCH.replace(/ cause=.*/, '')) as KnownMatch
+  const known = { issue: 'i', reason: 'r', applies: [], match }
+  const file = { name: 'old', file: 'old.sql', known, case: parseCase(CASE, 'old.sql') }
+  const read = 'SELECT i FROM t WHERE i < 9;'
+  const text = `${CASE.slice(0, CASE.indexOf(READS))}${read}\nUPDATE t SET i = 0;\n${read}`
+  const follower = withFollower(() => {
+    const lie = behind()
+    return (sql, outcome) => (/^SELECT \w+ FROM t/.test(sql) ? lie('any read', outcome) : undefined)
+  })
+  expect(
+    await lookInto(text, honest, follower, undefined, new KnownDifferences([file])),
+  ).toMatchObject({ causes: 0, accepted: ['old'] })
+})
