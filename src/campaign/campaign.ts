@@ -252,7 +252,7 @@ class Campaign {
     const { findings, options, startedMs } = this
     if (findings.isEmpty) return false
     const elapsedMs = options.nowMs() - startedMs
-    // Once cases run, their grave differences would keep the lesser ones of the questions waiting, which take a second each.
+    // The differences of the questions are quick to look into. Once cases run, graver ones would always come before them.
     const isEarly =
       this.current.workload === QUESTIONS && elapsedMs <= LOOKING_SHARE * this.durationMs
     return isEarly || this.isGraveFirst || findings.lookedMs <= LOOKING_SHARE * elapsedMs

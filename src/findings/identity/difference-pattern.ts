@@ -151,7 +151,7 @@ function mannerIn(
   return undefined
 }
 
-/** COPY has no types, so a list as DuckDB prints it is wrong there only beside the array that another delivery gives. */
+/** Recognises a list that comes as `[1, 2]` in one delivery and as an array in another. COPY has no types, so each alone is right. */
 function betweenDeliveries(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const counts = [mismatch.stepIndex, ...sameSteps(evidence, mismatch)].flatMap(
     (stepIndex = -1) => {
