@@ -45,6 +45,8 @@ class StatementTimers {
 const CANCEL_AGAIN_MS = 500
 /** An answer that keeps coming may take this many time limits. Then it is one without end. */
 const LIMITS_MAX = 10
+/** How often an answer is checked for new rows within one time limit. */
+const TICKS_IN_LIMIT = 10
 /** A server may say nothing until all statements of a text are done, so this number of them share one time limit. */
 const STATEMENTS_IN_LIMIT = 200
 
@@ -112,14 +114,17 @@ export class PgLink {
       late = lateAnswer(limits)
       this.giveUp(timers, late.detail, limits)
     }
-    const wait = (round: number, before: number) =>
-      timers.after(limits.timeoutMs, () => {
+    const wait = (tick: number, last: { readonly tick: number; readonly progress: number }) =>
+      timers.after(limits.timeoutMs / TICKS_IN_LIMIT, () => {
         const { progress } = this.started.connection
-        const isBusy = progress > before || hasMore(statement, round * STATEMENTS_IN_LIMIT)
-        if (isBusy && round < LIMITS_MAX) wait(round + 1, progress)
+        const moved = progress > last.progress ? { tick, progress } : last
+        const spent = Math.floor(tick / TICKS_IN_LIMIT)
+        const isBusy =
+          tick - moved.tick < TICKS_IN_LIMIT || hasMore(statement, spent * STATEMENTS_IN_LIMIT)
+        if (isBusy && spent < LIMITS_MAX) wait(tick + 1, moved)
         else tooLate()
       })
-    wait(1, 0)
+    wait(1, { tick: 0, progress: 0 })
     limits.signal?.addEventListener('abort', tooLate, { once: true })
     const cancelAfterMs = statement.wire?.cancelAfterMs
     if (cancelAfterMs !== undefined)

@@ -16,8 +16,8 @@ import {
 const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
 const NOTHING = Buffer.alloc(0)
 
-/** Sends a text, and lets one time limit pass after each piece of the answer. Gives what the client makes of it. */
-async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buffer) {
+/** Sends a text, and lets a share of the time limit pass after each piece of the answer. Gives what the client makes of it. */
+async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buffer, share = 1) {
   let server: Socket | undefined
   const backend = await startBackend((_type, _body, socket) => {
     server = socket
@@ -32,7 +32,7 @@ async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buff
     // The notice tells when the client has read the piece.
     server.write(Buffer.concat([piece, message('N', `SNOTICE\0Mpiece ${at}\0\0`)]))
     while (!link.notices.some((one) => one.includes(`piece ${at}`))) await turn()
-    vi.advanceTimersByTime(LIMITS.timeoutMs)
+    vi.advanceTimersByTime(LIMITS.timeoutMs * share)
   }
   server.write(Buffer.concat([end, ready()]))
   return { lines: linesOf(await reply), cancels: backend.cancels }
@@ -54,4 +54,10 @@ test('a thousand statements in one text may take longer than one', async () => {
   const text = 'UPDATE t SET v = 1;'.repeat(1000)
   const { lines, cancels } = await answeredSlowly(text, [NOTHING, NOTHING, NOTHING], tags)
   expect([lines.length, cancels]).toEqual([1000, 0])
+})
+
+test('an answer that stops is given up after one time limit, and not after two', async () => {
+  const pieces = [Buffer.concat([rowDescription(['v']), dataRow('a')]), NOTHING]
+  const { cancels } = await answeredSlowly('SELECT v FROM t', pieces, complete('SELECT 1'), 0.56)
+  expect(cancels).toBe(1)
 })
