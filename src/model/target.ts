@@ -20,6 +20,8 @@ export interface Limits {
   readonly timeoutMs: number
   /** When this signal is aborted, the statement is given up as if its timeout had expired. */
   readonly signal?: AbortSignal
+  /** After a timeout the plan runs again, and only that run is judged. */
+  readonly isRetried?: boolean
 }
 
 /** Where one case runs. All schemas and databases that it creates begin with `schema`, and are dropped afterwards. */

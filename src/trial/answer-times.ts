@@ -1,6 +1,7 @@
 import { isSuccess, isTimeout, type Reply } from '../model/outcome.js'
 import type { Statement } from '../model/statement.js'
 import type { Limits, Session } from '../model/target.js'
+import { isRead } from '../sql/statement-kind.js'
 
 /**
  * Once a target has left a statement without an answer, a statement may take this many times as long as its slowest answer so far,
@@ -54,10 +55,11 @@ export class AnswerTimes {
 
   async send(session: Session, statement: Statement, limits: Limits): Promise<Reply> {
     const startedMs = this.nowMs()
-    const timeoutMs = this.limit(statement, limits.timeoutMs)
+    const timeoutMs = Math.min(limits.timeoutMs, this.limit(statement, limits))
     const reply = await this.asked(session.send(statement, { ...limits, timeoutMs }), isAnswer)
     const isHung = reply.outcomes.some(isTimeout)
-    if (isHung && !limits.signal?.aborted) this.silent.add(statement.sql)
+    if (isHung && !limits.signal?.aborted && !this.isHasty(statement, limits))
+      this.silent.add(statement.sql)
     // The wait for the rest of a truncated message must not raise later time limits.
     const isBroken = reply.outcomes.some(({ kind }) => kind === 'violation')
     const size = sizeOf(statement)
@@ -66,13 +68,17 @@ export class AnswerTimes {
     return reply
   }
 
-  private limit(statement: Statement, timeoutMs: number): number {
-    if (this.silent.size === 0) return timeoutMs
-    if (this.silent.has(statement.sql)) return Math.min(timeoutMs, AGAIN_MS)
-    return Math.min(
-      timeoutMs,
-      Math.max(ANSWER_MS_MIN, this.slowestMs(sizeOf(statement)) * SLOWER_MAX),
-    )
+  private limit(statement: Statement, limits: Limits): number {
+    if (this.silent.size === 0) return Infinity
+    const ms = this.silent.has(statement.sql)
+      ? AGAIN_MS
+      : Math.max(ANSWER_MS_MIN, this.slowestMs(sizeOf(statement)) * SLOWER_MAX)
+    return this.isHasty(statement, limits) ? Math.ceil(ms / SLOWER_MAX) : ms
+  }
+
+  /** A query that is given up too early costs only a second run. A write might still run while its case is cleaned up. */
+  private isHasty({ sql }: Statement, { isRetried = false }: Limits): boolean {
+    return isRetried && this.silent.size > 0 && isRead(sql)
   }
 
   private slowestMs(sizeMax = Infinity): number {

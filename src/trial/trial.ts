@@ -53,7 +53,7 @@ export interface TrialSettings {
    * repeat something.
    */
   readonly repeatsReference?: boolean
-  /** Whether a plan runs once more where only the subject hangs. Set while another mismatch is sought, of which that run says nothing. */
+  /** Whether the subject runs a plan once more after a hang. Set while another mismatch is sought, of which that run says nothing. */
   readonly retriesHang?: boolean
   /** Called as soon as the subject has lost a connection while a plan used it. */
   readonly onLost?: (lost: LostConnection) => void
@@ -108,9 +108,6 @@ export async function tryPlan(
     execute(plan, sides.reference, { ...asReference, isAskedLater: true }),
     execute(plan, sides.subject, asSubject),
   )
-  const hangs = ({ records }: History) => records.some(({ outcomes }) => outcomes.some(isTimeout))
-  if (settings.retriesHang && !sides.subject.writersWait && hangs(subject) && !hangs(reference))
-    return tryPlan(plan, sides, oracles, { ...settings, retriesHang: false })
   const { evidence, commits } = await settled({ plan, reference, subject }, sides, {
     settings,
     oracles,
@@ -284,7 +281,12 @@ export interface OneSide {
  * added.
  */
 export async function execute(plan: Plan, target: Target, side: OneSide): Promise<History> {
-  const history = await executePlan(plan, target, executionOf(plan, target, side))
+  const execution = executionOf(plan, target, side)
+  const history = await executePlan(plan, target, execution)
+  if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
+    const settings = { ...side.settings, retriesHang: false }
+    return execute(plan, target, { ...side, settings, scope: settings.nextScope() })
+  }
   if (plan.clients || side.isOnlyCompared || isAbsent(target.facts)) return history
   const predictions = new Map<string, readonly Prediction[]>()
   for (const oracle of side.oracles) {
@@ -300,9 +302,10 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
   const { programs } = settings
   // A reference of the subject's own kind needs no imitation of the subject.
   const dialect = target.facts.profile === profile?.name ? undefined : profile
+  const isRetried = settings.retriesHang && !profile && !plan.clients && !target.writersWait
   return {
     scope,
-    limits: { timeoutMs: settings.timeoutMs, signal: settings.signal },
+    limits: { timeoutMs: settings.timeoutMs, signal: settings.signal, isRetried },
     nowNs: settings.nowNs,
     readState: oracles.some((oracle) => oracle.readsState === true),
     checks: checksOf(plan, target, side),

@@ -26,22 +26,36 @@ test.each([
   expect(await silenceAfter(requests)).toBe(ms)
 })
 
-test('a slow batch raises the limit after a hang only for texts as long as it', async () => {
+const BATCH = 'DELETE FROM t;'.repeat(1000)
+
+/** The time limit of each text. One with `hangs` gets no answer, and the plan of one with `retried` runs again after a timeout. */
+async function limitsOf(...texts: readonly string[]): Promise<readonly number[]> {
   let nowMs = 0
   const times = new AnswerTimes(() => nowMs)
   const limits: number[] = []
-  const batch = 'DELETE FROM t;'.repeat(1000)
   const session: Session = {
     send: async ({ sql }, { timeoutMs }) => {
       limits.push(timeoutMs)
-      nowMs += sql === batch ? 3000 : 1
+      nowMs += sql === BATCH ? 3000 : 1
       const silent = { kind: 'unknown', reason: 'timeout', detail: '' } as const
-      return { outcomes: sql === 'SELECT 1' ? [silent] : [], status: 'I' }
+      return { outcomes: sql.includes('hangs') ? [silent] : [], status: 'I' }
     },
     cancel: async () => undefined,
     close: async () => undefined,
   }
-  for (const sql of [batch, 'SELECT 1', 'SELECT 2', batch])
-    await times.send(session, statement(sql), { timeoutMs: 30_000 })
+  for (const text of texts) {
+    const sql = text.replace('retried ', '')
+    await times.send(session, statement(sql), { timeoutMs: 30_000, isRetried: sql !== text })
+  }
+  return limits
+}
+
+test('a slow batch raises the limit after a hang only for texts as long as it', async () => {
+  const limits = await limitsOf(BATCH, 'SELECT hangs', 'SELECT 2', BATCH)
   expect(limits).toEqual([30_000, 30_000, 2000, 15_000])
+})
+
+test('after a hang, a query that will be retried is given up early, and its retry is not', async () => {
+  const later = ['retried SELECT 2 hangs', 'SELECT 2 hangs', 'retried DELETE FROM t']
+  expect(await limitsOf('retried SELECT hangs', ...later)).toEqual([30_000, 400, 2000, 2000])
 })
