@@ -74,6 +74,9 @@ export const ENDPOINTS = {
 /** Removes a primary key, whether it is a column constraint or a table constraint. */
 export function withoutKeys(sql: string): string {
   return statementKind(sql) === 'CREATE TABLE'
-    ? sql.replace(/,\s*primary key\s*\([^()]*\)| primary key\b/gi, '')
+    ? sql.replace(
+        /,\s*(?:constraint \w+ )?primary key\s*\([^()]*\)|(?: constraint \w+)? primary key\b/gi,
+        '',
+      )
     : sql
 }

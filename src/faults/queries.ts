@@ -116,9 +116,8 @@ export const QUERIES = {
     'a > b is true for equal values',
     replacing('(?<![-=<>])>(?![=>])', '>='),
   ),
-  'null-test-as-comparison': ofStatements(
-    'IS NULL gives NULL for a NULL',
-    replacing('IS NULL', '= NULL'),
+  'null-test-as-comparison': ofStatements('IS NULL gives NULL for a NULL', (sql) =>
+    /^\s*COMMENT\b/i.test(sql) ? sql : replacing('IS NULL', '= NULL')(sql),
   ),
   'integer-division-keeps-fraction': ofStatements(
     'the operator // divides without rounding',
