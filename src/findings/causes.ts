@@ -17,6 +17,7 @@ import {
   BETWEEN_SESSIONS,
   behindClientsOf,
   computedOf,
+  diagnosedOf,
   divergenceOf,
   errorOf,
   errorsOf,
@@ -58,6 +59,7 @@ const FLEETING: Features = new Set(['fleeting'])
 /** A wrong result makes a cast or a function around it fail. */
 const COMPUTES_WRONG = 'computes wrong'
 const ANY_WRITE = 'any write'
+const ANY_DIAGNOSIS = 'any diagnosis'
 
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
@@ -86,6 +88,11 @@ export class Causes {
     const id = this.find(valueFaults(plan, key), features)
     if (id !== undefined && selectsValue(plan, key)) this.explainByFeatures(id, plan, key)
     return id
+  }
+
+  /** The cause with this diagnosis; without one, the first that has any. */
+  diagnosed(diagnosis = ANY_DIAGNOSIS): string | undefined {
+    return this.find([diagnosedOf(diagnosis)], () => NOTHING)
   }
 
   /** A cause that comes and goes, and that any such difference of this family will be counted under. */
@@ -167,7 +174,8 @@ export class Causes {
       !key.uses?.length && alwaysOf(key),
     ])
     // A later finding of a cause may show a second fault as well.
-    if (isFirst) this.explain(id, [...faults, computed])
+    if (isFirst)
+      this.explain(id, [...faults, computed, finding.attribution?.diagnosis && ANY_DIAGNOSIS])
     if (!isOnlyBehind) {
       // How a type is sent says nothing of lost rows, or of the other columns of a row.
       if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)

@@ -309,6 +309,7 @@ export class Findings {
       ...{ sides, known: options.known, causes, writes, stale, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from, true),
       recognises: (trial) => this.recognises(trial, from),
+      again: (cause) => this.again(cause, waiting),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
       tell: (cause, told) => this.record.finding(told, cause, waiting),
       conclude: (result) => this.conclude(waiting, result),

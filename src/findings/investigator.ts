@@ -6,6 +6,7 @@ import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
+import { imitatedFault } from './attribution/diagnosis.js'
 import type { Causes } from './causes.js'
 import type { CaseDifference } from './differences.js'
 import { WriteKind } from './identity/write-kind.js'
@@ -26,11 +27,13 @@ import {
   staleAnswer,
   workedAround,
 } from './investigate/stale-answers.js'
+import { upToMismatch } from './investigate/up-to-mismatch.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
 import { isStillWrong, withWrite, wrongWriteOf } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
 import { mayFollowWrite } from './looks.js'
 import type { WaitingDifference } from './queue.js'
+import { isSureAtOnce } from './unanswered.js'
 
 /**
  * So many times the usual budget is there to make a case smaller that may show an accepted difference: it is recognised only by
@@ -59,6 +62,8 @@ export interface InvestigatorPlace {
   readonly consider: (trial: Trial) => Promise<unknown>
   /** Whether all that a further trial shows is accepted or explained. */
   readonly recognises: (trial: Trial) => boolean
+  /** Counts the difference with its cause. */
+  readonly again: (cause: string) => void
   /** Counts the wrong rows of a trial, from a step on, with the cause that has left them. */
   readonly follows: (cause: WrongWrite['cause'], trial: Trial, fromStep: number) => void
   /** Reports the difference as it was seen, beside its cause. */
@@ -84,6 +89,8 @@ export class Investigator {
 
   async run(): Promise<void> {
     const { place, found, investigation } = this
+    const diagnosed = await this.reached(() => this.diagnosedCause())
+    if (diagnosed) return place.again(diagnosed)
     for (const one of STALENESSES) if (await this.reached(() => this.isStale(one))) return
     const inTurn = () => this.reached(() => oneAfterAnother(found, place.sides, investigation))
     const apart = await inTurn()
@@ -100,6 +107,19 @@ export class Investigator {
   private get found() {
     const { difference, trial } = this.waiting
     return { trial, oracle: difference.oracle, mismatch: difference.mismatch }
+  }
+
+  /** A known cause with whose fault the reference gives the same wrong answer. Then the case need not be reduced. */
+  private async diagnosedCause(): Promise<string | undefined> {
+    const { causes, sides } = this.place
+    const { evidence, mismatch, oracle } = this.waiting.difference
+    const isOfAnswer = mismatch.stepIndex !== undefined && !isSureAtOnce(mismatch)
+    if (!causes.diagnosed() || !isOfAnswer || evidence.concurrent || oracle.judgesSubjectAlone)
+      return undefined
+    const found = upToMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
+    const isKnown = (one: string) => causes.diagnosed(one) !== undefined
+    const diagnosis = await imitatedFault(found, sides, this.investigation, isKnown)
+    return diagnosis && causes.diagnosed(diagnosis)
   }
 
   private async investigated(): Promise<InvestigationResult> {

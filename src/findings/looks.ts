@@ -141,19 +141,19 @@ export const UNREDUCED = 'unreduced'
 
 /** What the server does wrong, as far as a smallest case says more than its features. */
 export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
-  const diagnosed =
-    diagnosis === UNSENT
-      ? unsent(plan, key)
-      : diagnosis?.replace('START TRANSACTION', 'BEGIN').replace(/RESET|SET search_path/, 'SET')
   const isNotBegun = key.shows === NOT_BEGUN && plan.steps.length === 1
   return [
-    diagnosed,
+    diagnosis === UNSENT ? unsent(plan, key) : diagnosedOf(diagnosis),
     // A server decides in one place whether a statement has a result.
     key.shows === 'done where rows was right' && key.shows,
     isNotBegun && 'an earlier BEGIN has no effect',
     ...valueFaults(plan, key),
     ...specialValuesOf(plan, key),
   ]
+}
+
+export function diagnosedOf(diagnosis: string | undefined): Look {
+  return diagnosis?.replace('START TRANSACTION', 'BEGIN').replace(/RESET|SET search_path/, 'SET')
 }
 
 const NOT_BEGUN = 'T (open) became I (idle)'

@@ -100,6 +100,7 @@ const TWO_SESSIONS: readonly Plan[] = [
     ['a', TABLE],
     ['a', 'BEGIN'],
     ['b', 'INSERT INTO t (i) VALUES (1)'],
+    ['a', ROWS],
     ['a', 'ROLLBACK'],
     ['b', ROWS],
   ]),

@@ -12,6 +12,7 @@ import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
 import { type CaseDifference, differencesIn } from '../differences.js'
 import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
+import type { Investigation } from '../investigate/investigate.js'
 import { connectionFaultOf, nothingIn, valuesOf } from './connection-faults.js'
 import { OLDER_TRANSACTION, olderTransaction } from './older-transaction.js'
 
@@ -28,22 +29,32 @@ interface Hypothesis {
   readonly watch?: ExecutionObserver
 }
 
-/**
- * Names a fault that looks different in every statement that shows it: sessions have no connection of their own, a parameter
- * is changed, or an earlier statement has no effect. It is the first with which the reference answers as the subject did.
- * Throws TargetLost and Interrupted.
- */
+/** Names a fault that looks different in every statement that shows it. Throws TargetLost and Interrupted. */
 export async function diagnosisOf(
   found: FoundMismatch,
   sides: Sides,
   settings: TrialSettings,
-  isExplained: (one: CaseDifference) => boolean = () => false,
+  isExplained?: Investigation['isExplained'],
+): Promise<string | undefined> {
+  const { evidence } = found.trial
+  if (isAbsent(sides.reference.facts) || evidence.concurrent) return undefined
+  if (isTakenForKeyword(evidence)) return 'a keyword inside a statement is taken for its command'
+  if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
+  return imitatedFault(found, sides, { settings, isExplained })
+}
+
+/**
+ * The first fault with which the reference answers as the subject did: sessions have no connection of their own, a parameter is
+ * changed, or an earlier statement has no effect.
+ */
+export async function imitatedFault(
+  found: FoundMismatch,
+  sides: Sides,
+  { settings, isExplained = () => false }: Pick<Investigation, 'settings' | 'isExplained'>,
+  isTried: (diagnosis: string) => boolean = () => true,
 ): Promise<string | undefined> {
   const { reference, subject, profile } = sides
   const { evidence } = found.trial
-  if (isAbsent(reference.facts) || evidence.concurrent) return undefined
-  if (isTakenForKeyword(evidence)) return 'a keyword inside a statement is taken for its command'
-  if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
   const fault =
     evidence.plan.steps.length > 1 ? await connectionFaultOf(sides, settings) : undefined
   const ofConnection: readonly Hypothesis[] = fault
@@ -60,6 +71,7 @@ export async function diagnosisOf(
     ...snapshotAtBegin(evidence.plan),
     ...withoutEffect(evidence, found.mismatch),
   ]) {
+    if (!isTried(diagnosis)) continue
     if (proof && !proof.holds(await valuesOf(proof.question, subject, settings))) continue
     const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile, watch }
     const history = await execute(plan, reference, side)
