@@ -2,7 +2,12 @@ import { type Plan, statementsOf } from '../model/plan.js'
 import { staleCause } from '../model/stale.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
-import { featuresOfCase, tellingIn, withoutTypes } from './identity/case-features.js'
+import {
+  featuresOfCase,
+  featuresOfDigest,
+  tellingIn,
+  withoutTypes,
+} from './identity/case-features.js'
 import {
   type DifferenceKey,
   formOf,
@@ -11,6 +16,7 @@ import {
 } from './identity/difference-key.js'
 import { WriteKind } from './identity/write-kind.js'
 import type { Finding } from './investigate/finding.js'
+import { RIGHT_ROWS } from './investigate/wrong-write.js'
 import {
   alwaysOf,
   atSight,
@@ -56,7 +62,7 @@ type Features = ReadonlySet<string>
 
 const NOTHING: Features = new Set()
 const FLEETING: Features = new Set(['fleeting'])
-/** A wrong result makes a cast or a function around it fail. */
+/** A wrong result makes a cast or a function around it fail, or changes the digest of right rows. */
 const COMPUTES_WRONG = 'computes wrong'
 const ANY_WRITE = 'any write'
 const ANY_DIAGNOSIS = 'any diagnosis'
@@ -152,7 +158,8 @@ export class Causes {
     const { minimal } = finding.reduction
     const upstream =
       this.find(upstreamOf(plan, key, minimal), before) ??
-      this.find([minimal && isOfStored(key) && COMPUTES_WRONG], () => features)
+      this.find([minimal && isOfStored(key) && COMPUTES_WRONG], () => features) ??
+      this.find([finding.attribution?.diagnosis === RIGHT_ROWS && COMPUTES_WRONG], featuresOfDigest)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
     return this.lastLike(first) ?? this.fleeting(key)
   }

@@ -236,8 +236,8 @@ const VAGUE = /^(?:another|misread|NULL became|.* became no value|a value became
 export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const { kind, shows, types, fault } = key
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
-  const isBinary = (isAsked || fault?.startsWith('bytes ')) && shows.endsWith('no value')
-  const binary = isBinary && 'unreadable in binary'
+  const isUnread = shows.endsWith('no value') || fault === RAW_BYTES
+  const binary = (isAsked || fault?.startsWith('bytes ')) && isUnread && 'unreadable in binary'
   const raw = (AS_BYTES.test(shows) || fault === RAW_BYTES) && RAW_BYTES
   if (!selectsValue(plan, key)) return [binary]
   if (isUnsent(plan, key)) return [unsent(plan, key)]
