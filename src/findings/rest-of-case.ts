@@ -1,4 +1,5 @@
 import type { Evidence } from '../model/history.js'
+import { isTimeout } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
 import { inPlainestWay } from '../reduce/delivery.js'
 import { isRead } from '../sql/statement-kind.js'
@@ -14,14 +15,19 @@ export interface RestOfCase {
  * left out if it was sent like that; so are the queries before it, which changed nothing. Undefined where nothing is left to run.
  */
 export function restOfCase(
-  { plan, concurrent }: Evidence,
+  { plan, concurrent, subject }: Evidence,
   blockedAt: number,
 ): RestOfCase | undefined {
   const step = plan.steps[blockedAt]
   if (concurrent || plan.clients || !step) return undefined
   const plain = plainly(step)
+  // A statement that hangs as a simple query would cost a time limit in each further delivery.
+  const isHung = !plain && subject.records[blockedAt]?.outcomes.some(isTimeout)
+  const hung = isHung && step.kind === 'statement' && step.statement.same
   const isDone = (one: Step, index: number) =>
-    index < blockedAt && one.kind === 'statement' && isRead(one.statement.sql)
+    one.kind === 'statement' &&
+    (index < blockedAt || (hung && one.statement.same === hung)) &&
+    isRead(one.statement.sql)
   const done = new Set(plan.steps.flatMap((one, index) => (isDone(one, index) ? [index] : [])))
   const steps = plan.steps.flatMap((one, index) => {
     if (index === blockedAt) return plain ?? []

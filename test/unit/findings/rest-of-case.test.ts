@@ -2,11 +2,13 @@ import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { restOfCase } from '../../../src/findings/rest-of-case.js'
 import type { Evidence } from '../../../src/model/history.js'
+import type { Outcome } from '../../../src/model/outcome.js'
 import { statementsOf } from '../../../src/model/plan.js'
 
-function restOf(text: string, blockedAt: number) {
+function restOf(text: string, blockedAt: number, outcome: Outcome = { kind: 'done', affected: 0 }) {
   const { plan } = parseCase(text, 'a.sql')
-  const rest = restOfCase({ plan } as Evidence, blockedAt)
+  const subject = { records: plan.steps.map(() => ({ outcomes: [outcome] })) }
+  const rest = restOfCase({ plan, subject } as unknown as Evidence, blockedAt)
   return rest && statementsOf(rest.plan).map(({ sql, delivery }) => `${delivery} ${sql}`)
 }
 
@@ -34,4 +36,15 @@ test('behind the last statement only the writes are left, for their end state', 
     'extended INSERT INTO t VALUES (7)',
   ])
   expect(restOf('SELECT 1;\nSELECT 2;', 1)).toBeUndefined()
+})
+
+test('a statement that hangs as a simple query is not sent in its other deliveries', () => {
+  const ways = ['simple', 'copy', 'extended'].map(
+    (way) => `-- @delivery ${way}\n-- @same q\nSELECT 1;`,
+  )
+  const text = `${ways.join('\n')}\nSELECT 1;`
+  const silent = { kind: 'unknown', reason: 'timeout', detail: '' } as const
+  expect(restOf(text, 0, silent)).toEqual(['simple SELECT 1'])
+  expect(restOf(text, 1, silent)).toContain('extended SELECT 1')
+  expect(restOf(text, 0)).toContain('extended SELECT 1')
 })
