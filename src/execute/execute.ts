@@ -3,8 +3,7 @@ import type { ClientEvent, ClientGroup, OwnLoad } from '../model/client.js'
 import { Interrupted, unreachable } from '../model/errors.js'
 import type { History, StepRecord } from '../model/history.js'
 import type { Reply } from '../model/outcome.js'
-import type { Plan, Step } from '../model/plan.js'
-import type { Statement } from '../model/statement.js'
+import { aloneIn, type Plan, type Step } from '../model/plan.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
 import { type AllowedRowsFinder, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, waitersBehind } from './blocked-writers.js'
@@ -219,15 +218,6 @@ class Losses {
   }
 }
 
-/** A plan with a single statement of a client. The client's earlier statements are in no plan. */
-function aloneIn({ sessions }: Plan, session: string, statement: Statement): Plan {
-  return {
-    sessions: sessions.filter(({ name }) => name === session),
-    steps: [{ kind: 'statement', session, statement }],
-    features: [],
-  }
-}
-
 function connectingIn({ clients = [] }: Plan, programs?: ClientPrograms): ReadonlySet<string> {
   const connecting = clients.filter(({ program }) => programs?.get(program)?.connects)
   return new Set(connecting.map(({ session }) => session))
@@ -266,6 +256,7 @@ class ClientGroups {
         const reply = (await sessions.get(name)?.session.send(statement, limits)) ?? CLOSED
         if (connecting.has(name) || faults.hasAny) return reply
         const record = { stepIndex: 0, session: name, invokedNs, completedNs: nowNs(), ...reply }
+        // The client's earlier statements are in no plan.
         losses.look({ plan: aloneIn(this.plan, name, statement), records: [record] })
         return reply
       },

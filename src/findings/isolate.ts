@@ -44,14 +44,19 @@ export async function isolated(
   return blindTo(before, difference, trial, place)
 }
 
-/** The other steps, where the difference is in a query: most wrong values need nothing that the case has made. */
+/**
+ * The other steps, where the difference is in a query: most wrong values need nothing that the case has made. Where two deliveries
+ * differ, the first of them stays.
+ */
 function allBut(
-  { mismatch: { stepIndex = -1 } }: CaseDifference,
+  { oracle, mismatch: { stepIndex = -1 } }: CaseDifference,
   { evidence: { plan } }: Trial,
 ): Set<number> {
-  const step = plan.steps[stepIndex]
-  const isQuery = step?.kind === 'statement' && isRead(step.statement.sql)
-  return new Set(isQuery && !plan.clients ? plan.steps.keys() : [])
+  const all = plan.steps.map((step) => (step.kind === 'statement' ? step.statement : undefined))
+  const { sql, same } = all[stepIndex] ?? {}
+  const gone = new Set(sql && isRead(sql) && !plan.clients ? all.keys() : [])
+  if (same && oracle.judgesSubjectAlone) gone.delete(all.findIndex((one) => one?.same === same))
+  return gone
 }
 
 function stepsOf(differences: readonly CaseDifference[]): Set<number> {

@@ -85,3 +85,11 @@ export function planOfSessions(turns: readonly (readonly [session: string, sql: 
 export function statementsOf(plan: Plan): readonly Statement[] {
   return plan.steps.flatMap((step) => (step.kind === 'statement' ? [step.statement] : []))
 }
+
+export function aloneIn({ sessions }: Plan, session: string, statement: Statement): Plan {
+  return {
+    sessions: sessions.filter(({ name }) => name === session),
+    steps: [{ kind: 'statement', session, statement }],
+    features: [],
+  }
+}

@@ -153,8 +153,8 @@ export function withShortTimeout(
 }
 
 /**
- * Looks for a finding in very simple cases first. This is skipped for an oracle's query, and for a flaky mismatch other than a wrong
- * value. A wrong value may only seem flaky, because another fault ends its case before it.
+ * Looks for a finding in very simple cases first, unless it is in an oracle's query. A mismatch may only seem flaky, because another
+ * fault ends its case before it.
  */
 async function inSimplest(
   found: FoundMismatch,
@@ -163,8 +163,12 @@ async function inSimplest(
 ): Promise<(ConfirmedReduction & Pick<FoundMismatch, 'oracle'>) | undefined> {
   const isSure = first.seen === first.of
   if (all.reduceBudgetMs === 0 || stillAsks(original.plan)) return undefined
-  if (!isSure && found.mismatch.mismatch !== 'value') return undefined
-  const { shown, executions } = await tryTemplates(found, sides.profile, {
+  const {
+    shown,
+    executions,
+    tries = 1,
+  } = await tryTemplates(found, sides.profile, {
+    isFlaky: !isSure,
     run: (plan) => tryPlan(plan, sides, all.oracles, all.settings),
     // Half of the time is kept for the reduction, so that an interrupted one makes progress when it is continued.
     shouldStop: () => all.signal.aborted || all.nowMs() > deadlineMs - all.reduceBudgetMs / 2,
@@ -178,7 +182,8 @@ async function inSimplest(
     const counts = { executions, recalled: 0, runs: executions }
     const reduction = { ...counts, case: { ...original, plan }, minimal: true, mattered: [] }
     const tiers = { reference: 0, subject: executions }
-    return { reduction, tiers, runs: first, shown, oracle }
+    const runs = isSure && tries === 1 ? first : together(first, { ...first, seen: 1, of: tries })
+    return { reduction, tiers, runs, shown, oracle }
   }
   const oracles = all.oracles.slice(0, all.oracles.indexOf(oracle) + 1)
   const signature = signatureOf(shown, sides.profile)

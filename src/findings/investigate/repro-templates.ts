@@ -1,5 +1,5 @@
 import type { Evidence } from '../../model/history.js'
-import type { Plan } from '../../model/plan.js'
+import { aloneIn, type Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Statement } from '../../model/statement.js'
 import type { Mismatch } from '../../model/verdict.js'
@@ -12,6 +12,7 @@ import { differencePattern } from '../identity/difference-pattern.js'
 import { messageTemplate } from '../identity/message-template.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
+import { FLAKY_RUNS } from './confirm.js'
 import { literalQueries } from './literal-repro.js'
 
 /**
@@ -32,11 +33,14 @@ export interface TemplateSearch {
   readonly run: (plan: Plan) => Promise<Trial>
   /** Called before every run; once it returns true, at most one more plan is tried. */
   readonly shouldStop?: () => boolean
+  readonly isFlaky?: boolean
 }
 
 export interface TemplateSearchResult {
   readonly shown: FoundMismatch | undefined
   readonly executions: number
+  /** How often the plan that shows it was run. */
+  readonly tries?: number
 }
 
 /**
@@ -47,14 +51,14 @@ export interface TemplateSearchResult {
 export async function tryTemplates(
   found: FoundMismatch,
   profile: Profile,
-  { run, shouldStop = () => false }: TemplateSearch,
+  { run, shouldStop = () => false, isFlaky = false }: TemplateSearch,
 ): Promise<TemplateSearchResult> {
   const wanted = wayOf(found, profile)
   let executions = 0
-  const plans = simplestPlans(found, profile.types)
+  const plans = simplestPlans(found, profile.types, isFlaky)
   // The whole value in its own delivery comes last and nearly always shows it. Without it, a slow server leaves a wide row.
   const surest = found.mismatch.mismatch === 'value' && plans.at(-1)
-  for (const plan of plans) {
+  for (const [at, plan] of plans.entries()) {
     if (shouldStop() && plan !== surest) continue
     executions += 1
     const trial = await unlessCutShort(() => run(plan))
@@ -62,7 +66,7 @@ export async function tryTemplates(
     const shown = mismatchesOf(trial)
       .map((one) => ({ trial, ...one }))
       .find((one) => wayOf(one, profile) === wanted)
-    if (shown) return { shown, executions }
+    if (shown) return { shown, executions, tries: at - plans.indexOf(plan) + 1 }
   }
   return { shown: undefined, executions }
 }
@@ -98,20 +102,22 @@ function errorsAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch
 function simplestPlans(
   { trial, mismatch }: FoundMismatch,
   types: Profile['types'],
+  isFlaky: boolean,
 ): readonly Plan[] {
   const { plan } = trial.evidence
   const { stepIndex = -1 } = mismatch
   const step = plan.steps[stepIndex]
   if (step?.kind !== 'statement') return []
-  const alone = (statement: Statement): Plan => ({
-    sessions: plan.sessions.filter(({ name }) => name === step.session),
-    steps: [{ ...step, statement }],
-    features: [],
-  })
+  const alone = (statement: Statement) => aloneIn(plan, step.session, statement)
   const sent = sentAlike(step.statement)
   const queries = literalQueries(trial.evidence, mismatch, types)
   const ways = sent.delivery === 'simple' ? [sent] : [PLAINLY, sent]
   const literals = ways.flatMap((way) => queries.map((sql) => alone({ ...way, sql })))
+  // A race in the server hangs any query at times, and would be blamed on some value. Runs that are answered cost little.
+  const times = mismatch.mismatch === 'hang' ? FLAKY_RUNS : 0
+  const often = Array<Plan>(times).fill(alone({ ...sent, sql: 'SELECT 1' }))
+  if (isFlaky && isUnanswered(mismatch)) return often
+  literals.unshift(...often)
   // What is never answered is not reduced any further. An endpoint may have no extended protocol at all, or ignore a Flush.
   if (isUnanswered(mismatch) && sent.delivery !== 'simple' && sent.delivery !== 'copy') {
     const one: Statement = { sql: 'SELECT 1', params: [], delivery: 'extended' }
@@ -127,7 +133,7 @@ function simplestPlans(
     ...plan,
     steps: plan.steps.slice(0, stepIndex + 1).with(stepIndex, { ...step, statement }),
   }))
-  return [...literals, ...plain.map(alone), ...(stepIndex > 0 ? inPlace : [])]
+  return [...literals, ...plain.map(alone), ...(stepIndex > 0 && !isFlaky ? inPlace : [])]
 }
 
 const PLAINLY: Omit<Statement, 'sql'> = { params: [], delivery: 'simple' }

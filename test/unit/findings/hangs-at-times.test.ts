@@ -13,12 +13,12 @@ import { FROM, Recorded } from './recorded.js'
 const two = twoDuckDBs('hangs')
 const SILENT: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'no answer' }
 
-async function findingsOf(text: string, lie: Lie) {
+async function findingsOf(text: string, lie: Lie, reduceBudgetMs = 0) {
   const still = { nowMs: () => 0, signal: new AbortController().signal }
   const subject = lyingTarget(two.honest, lie)
   const sides = { reference: two.reference, subject, profile: duckdb }
   const [oracles, known, record] = [[differential], new KnownDifferences([]), new Recorded()]
-  const how = { settings: two.settings, confirm: 3, reduceBudgetMs: 0, perturbed: async () => [] }
+  const how = { settings: two.settings, confirm: 3, reduceBudgetMs, perturbed: async () => [] }
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, oracles, two.settings)
   await lookIntoCase(trial, FROM, { sides, record, options: { ...still, ...how, oracles, known } })
   return record.findings
@@ -51,4 +51,31 @@ test('of hangs that do not come again, the third one counts', async () => {
     undefined,
     expect.stringContaining('3 times in this run'),
   ])
+})
+
+test.each([
+  ['is not confirmed', [1, 12]],
+  ['is confirmed by chance', [1, 2, 12]],
+])('a hang of any query at times, which %s, is flaky and blamed on no value', async (_, counts) => {
+  const text = 'SELECT i::DOUBLE FROM range(30) AS r(i);'
+  const found = await findingsOf(
+    text,
+    hangsAt((count) => counts.includes(count)),
+    1,
+  )
+  const steps = [{ statement: { sql: 'SELECT 1' } }]
+  expect(found).toMatchObject([{ status: 'flaky', case: { plan: { steps } } }])
+})
+
+test('a candidate that hangs by chance is not kept from the smallest case', async () => {
+  const wrong: Lie = (sql, outcome) =>
+    sql.includes('abs') && outcome.kind === 'rows' ? { ...outcome, rows: [] } : undefined
+  const lie = together(
+    wrong,
+    hangsAt((count) => count % 2 === 0),
+  )
+  const text = 'SELECT 1, 2, abs(3), 4, 5;'
+  const [[calm], [hung]] = [await findingsOf(text, wrong, 1), await findingsOf(text, lie, 1)]
+  expect(hung?.reduction).toEqual(calm?.reduction)
+  expect(calm?.reduction?.minimal).toBe(true)
 })
