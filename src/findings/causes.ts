@@ -38,6 +38,7 @@ import {
   STORES_WRONG,
   selectsValue,
   silenceOf,
+  skippedOf,
   symptomsOf,
   UNREDUCED,
   upstreamOf,
@@ -158,7 +159,10 @@ export class Causes {
     const { minimal } = finding.reduction
     const upstream =
       this.find(upstreamOf(plan, key, minimal), before) ??
-      this.find([minimal && isOfStored(key) && COMPUTES_WRONG], () => features) ??
+      this.find(
+        minimal ? [isOfStored(key) && COMPUTES_WRONG, skippedOf(plan, key)] : [],
+        () => features,
+      ) ??
       this.find([finding.attribution?.diagnosis === RIGHT_ROWS && COMPUTES_WRONG], featuresOfDigest)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
     return this.lastLike(first) ?? this.fleeting(key)

@@ -49,7 +49,7 @@ export interface FindingsOptions extends Investigation {
 
 /** A difference and where it was seen. */
 export interface SeenDifference extends Pick<WaitingDifference, 'difference' | 'trial' | 'from'> {
-  /** It only reads the data of a wrong write, so its types must not appear in the headline. */
+  /** It only shows what another step has done wrong, so its types must not appear in the headline. */
   readonly isConsequence?: boolean
 }
 
@@ -278,8 +278,9 @@ export class Findings {
     }
   }
 
-  private again(cause: string, waiting: WaitingDifference): void {
-    for (const one of [waiting, ...(waiting.alike ?? [])]) this.record.again(cause, one)
+  private again(cause: string, waiting: WaitingDifference, isConsequence = false): void {
+    for (const one of [waiting, ...(waiting.alike ?? [])])
+      this.record.again(cause, { ...one, isConsequence })
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {
@@ -309,7 +310,7 @@ export class Findings {
       ...{ sides, known: options.known, causes, writes, stale, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from, true),
       recognises: (trial) => this.recognises(trial, from),
-      again: (cause) => this.again(cause, waiting),
+      again: (cause) => this.again(cause, waiting, true),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
       tell: (cause, told) => this.record.finding(told, cause, waiting),
       conclude: (result) => this.conclude(waiting, result),

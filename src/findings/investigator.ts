@@ -117,8 +117,13 @@ export class Investigator {
     if (!causes.diagnosed() || !isOfAnswer || evidence.concurrent || oracle.judgesSubjectAlone)
       return undefined
     const found = upToMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
+    // The status shows whether a BEGIN had an effect, so it must not be masked.
+    const { subject, ...rest } = found.trial.evidence
+    const asRun = this.waiting.trial.evidence.subject.records
+    const records = subject.records.map((one, at) => ({ ...one, status: asRun[at]?.status }))
+    const trial = { evidence: { ...rest, subject: { ...subject, records } }, verdicts: [] }
     const isKnown = (one: string) => causes.diagnosed(one) !== undefined
-    const diagnosis = await imitatedFault(found, sides, this.investigation, isKnown)
+    const diagnosis = await imitatedFault({ ...found, trial }, sides, this.investigation, isKnown)
     return diagnosis && causes.diagnosed(diagnosis)
   }
 

@@ -74,6 +74,12 @@ export function silenceOf({ kind, oracle }: DifferenceKey): Look {
   return isUnanswered({ mismatch: kind }) && oracle !== OUTAGE_ORACLE && `no answer: ${kind}`
 }
 
+/** In a pipeline, the next answer comes in place of one that never comes. */
+export function skippedOf(plan: Plan, key: DifferenceKey): Look {
+  const isPiped = statementsOf(plan).at(-1)?.delivery === 'pipeline'
+  return isPiped && key.shows.endsWith('has no place here') && silenceOf({ ...key, kind: 'hang' })
+}
+
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in what OF_ROWS names. */
 export function familyOf({ kind, shows, oracle, change = '' }: DifferenceKey): Look {
   if (oracle === OUTAGE_ORACLE) return shows

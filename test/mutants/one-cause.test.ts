@@ -156,3 +156,9 @@ test('an error around a wrongly computed value has its cause', async () => {
   const text = 'SELECT 1 // 2;\nSELECT [7][1 // 1];'
   expect((await lookedInto('integer-division-keeps-fraction', text)).causes).toBe(1)
 })
+
+test('lists in binary that are described as text are one cause, whatever they hold', async () => {
+  const binary = (type: string) => `-- @delivery extended results=binary\nSELECT '[1]'::${type}[];`
+  const text = ['INTEGER', 'JSON'].map(binary).join('\n')
+  expect((await lookedInto('every-oid-text', text)).causes).toBe(1)
+})

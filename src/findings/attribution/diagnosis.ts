@@ -40,6 +40,7 @@ export async function diagnosisOf(
   if (isAbsent(sides.reference.facts) || evidence.concurrent) return undefined
   if (isTakenForKeyword(evidence)) return 'a keyword inside a statement is taken for its command'
   if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
+  if (isInherited(evidence)) return 'a new session inherits the temporary tables of a closed one'
   return imitatedFault(found, sides, { settings, isExplained })
 }
 
@@ -130,6 +131,13 @@ function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {
   const [only, ...more] = statementsOf(trial.evidence.plan)
   const isAsked = more.length === 0 && /^SELECT current_schema(?:\(\))?$/i.test(only?.sql ?? '')
   return isAsked && mismatch.mismatch === 'value' && !mismatch.subject.includes('${schema}')
+}
+
+/** A pool that does not reset its connections has the table from an earlier run, so the smallest case does not show where it came from. */
+function isInherited({ plan, subject }: Evidence): boolean {
+  const [first] = statementsOf(plan)
+  const isMade = first?.delivery === 'simple' && /^CREATE TEMP\w* TABLE [^;]*$/i.test(first.sql)
+  return isMade && /already exists/.test(errorIn(subject.records[0]) ?? '')
 }
 
 /** DuckDB takes the snapshot at the first statement that reads a database. A server may send one of its own with BEGIN. */

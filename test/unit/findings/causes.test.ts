@@ -7,6 +7,7 @@ import {
   differenceKeyOf,
 } from '../../../src/findings/identity/difference-key.js'
 import type { Finding } from '../../../src/findings/investigate/finding.js'
+import { RIGHT_ROWS } from '../../../src/findings/investigate/wrong-write.js'
 import { unanswered } from '../../../src/findings/unanswered.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
@@ -517,4 +518,29 @@ test('a wrong operator is one cause, whether the case that needs more comes firs
     [0, 0],
     [0, 0],
   ])
+})
+
+test('an answer that is skipped in a pipeline has the cause of a hang at the same type', () => {
+  const shows = "a message of type '1' has no place here"
+  const piped = (type: string) =>
+    [`-- @delivery pipeline\nSELECT 'x'::${type};`, { kind: 'protocol', shows }] as const
+  const hung = ["SELECT 'x'::TIME;", { kind: 'hang' }] as const
+  expect([causesOf(hung, piped('TIME')), causesOf(hung, piped('DATE'))]).toEqual([
+    [0, 0],
+    [0, 1],
+  ])
+})
+
+test.each([
+  ['SELECT 0 IS NULL;', 'computed'],
+  ['SELECT abs(0);', 'digest'],
+])('behind a wrong %s a wrong digest of right rows has the cause "%s"', (text, cause) => {
+  const causes = new Causes()
+  const added = (id: string, sql: string, kind: DifferenceKey['kind'], diagnosis?: string) => {
+    const key = { ...hang(sql, 'BOOLEAN').key, kind, shows: id }
+    const found = { id, case: parseCase(sql, 'a.sql'), reduction: { minimal: true } }
+    return causes.add({ ...found, status: 'confirmed', attribution: { diagnosis } }, key, key)
+  }
+  added('computed', text, 'value')
+  expect(added('digest', 'CREATE TABLE t AS SELECT [0];', 'state', RIGHT_ROWS)).toBe(cause)
 })

@@ -125,8 +125,28 @@ SELECT getvariable('answer');
 SET SESSION default_null_order = 'nulls_first';
 SELECT * FROM (VALUES (1), (NULL)) AS v(i) ORDER BY i;`
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
-  const { causes, diagnoses } = await lookedInto(text, NO_LIE, deaf)
-  expect([causes, diagnoses]).toEqual([1, Array(2).fill('an earlier SET has no effect')])
+  const { explained, diagnoses } = await lookedInto(text, NO_LIE, deaf)
+  expect([explained.length, diagnoses]).toEqual([1, ['an earlier SET has no effect']])
+})
+
+test('a known diagnosis does not explain another wrong answer behind the same statement', async () => {
+  const text =
+    "SET VARIABLE a = 42; SELECT getvariable('a'); SELECT coalesce(getvariable('a'), 1)::DOUBLE;"
+  const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
+  const { diagnoses } = await lookedInto(
+    text,
+    wrongCells('DOUBLE', () => '7'),
+    deaf,
+  )
+  expect(diagnoses).toEqual(['an earlier SET has no effect', undefined])
+})
+
+test('a temporary table that a new session already has is named so', async () => {
+  const message = 'Catalog Error: Table with name "t" already exists!'
+  const pooled: Lie = (sql) =>
+    sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
+  const { diagnoses } = await lookedInto('CREATE TEMP TABLE t (i INTEGER);', pooled)
+  expect(diagnoses).toEqual(['a new session inherits the temporary tables of a closed one'])
 })
 
 test('a BEGIN that is only ignored inside of a transaction is called the second one', async () => {
@@ -613,9 +633,8 @@ test.each([
     .map((value) => `-- @delivery extended\n-- @params ${param}\nSELECT ${value};`)
     .join('\n')
   const subject = { ...lyingTarget(two.honest, () => undefined), open }
-  const { causes, diagnoses } = await lookedInto(text, () => undefined, subject)
-  expect(diagnoses).toEqual([diagnosis, diagnosis])
-  expect(causes).toBe(1)
+  const { explained, diagnoses } = await lookedInto(text, () => undefined, subject)
+  expect([explained.length, diagnoses]).toEqual([1, [diagnosis]])
 })
 
 test.each([
