@@ -24,8 +24,8 @@ export interface DifferenceMask {
 }
 
 /**
- * Copies of the evidence without a difference. There is one for each answer of the step that may have shown it; other
- * differences at this step remain. Empty where the difference cannot be removed. Later steps are not changed.
+ * Copies of the evidence without a difference. Each masks one more answer of the step, because a batch may have it several
+ * times; the first copy that is judged otherwise keeps all other differences. Empty where the difference cannot be removed. Later steps are not changed.
  */
 export function maskDifference(evidence: Evidence, mask: DifferenceMask): readonly Evidence[] {
   const { stepIndex } = mask.mismatch
@@ -190,11 +190,15 @@ function changesOf(
     case 'nodes':
     case 'invariant':
       return []
-    default:
+    default: {
+      let pair = { reference, subject }
       return reference.outcomes.flatMap((left, answer) => {
         const changed = changedAnswers(left, subject.outcomes[answer], mask)
-        return changed ? [inPlace({ reference, subject }, answer, changed)] : []
+        if (!changed) return []
+        pair = inPlace(pair, answer, changed)
+        return pair
       })
+    }
   }
 }
 
@@ -215,7 +219,8 @@ function changedAnswers(
 ): OutcomePair | undefined {
   if (left.kind === 'done' && right?.kind === 'done') {
     if (mismatch.mismatch === 'tag') return [left, { ...right, tag: left.tag }]
-    if (mismatch.mismatch === 'affected-rows') return [left, { ...right, affected: left.affected }]
+    if (mismatch.mismatch === 'affected-rows' && left.affected !== right.affected)
+      return [left, { ...right, affected: left.affected }]
   }
   if (left.kind !== 'rows' || right?.kind !== 'rows') return undefined
   switch (mismatch.mismatch) {

@@ -1,7 +1,7 @@
 import type { Evidence } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import { agree, type Oracle, type Verdict } from '../../model/verdict.js'
-import type { CaseDifference } from '../differences.js'
+import { type CaseDifference, isSame } from '../differences.js'
 import {
   type DifferenceKey,
   differenceKeyOf,
@@ -37,7 +37,8 @@ export function maskedOracle(
       if (verdict.kind !== 'mismatch') return verdict
       const key = differenceKeyOf(oracle.name, verdict, { evidence, types: profile.types })
       const hit = own.find((one) => isSeen(one, key))
-      const place = JSON.stringify([verdict.stepIndex, hit?.key.kind, hit?.key.shows])
+      const which = hit && isHabit(hit) ? verdict.summary : hit?.key.shows
+      const place = JSON.stringify([verdict.stepIndex, hit?.key.kind, which])
       if (!hit || done.has(place)) {
         rememberEvidence(verdict, evidence)
         return verdict
@@ -46,9 +47,12 @@ export function maskedOracle(
       const mask = { oracle, mismatch: verdict, match: hit.match, profile }
       // Equal counts are masked together, whether they are too high or too low.
       const isTogether = isHabit(hit) && sought.key.kind !== 'affected-rows'
-      const [next] = maskDifference(
+      const masks = maskDifference(
         isTogether ? maskRepeats(evidence, verdict, mask) : evidence,
         mask,
+      )
+      const next = masks.find(
+        (one) => one === masks.at(-1) || !isSame(oracle.judge(one, profile), verdict),
       )
       if (!next) return agree(verdict.ignored)
       evidence = next

@@ -697,3 +697,23 @@ test('a needless result set after each of many writes is not judged once for eac
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
   expect(differencesIn(trial, duckdb).all.length).toBeLessThan(writes.length / 2)
 })
+
+test.each([
+  ['one wrong count', 'UPDATE t SET i = 1'],
+  ['the same wrong count twice', 'UPDATE t SET i = 1; UPDATE t SET i = i * 1'],
+  ['two wrong counts', 'UPDATE t SET i = 1; UPDATE t SET i = 1 WHERE k > 0'],
+])('wrong rows behind a batch with %s are reduced, and have one cause', async (_, updates) => {
+  const text = `CREATE TABLE t AS SELECT range AS k, 0 AS i FROM range(3);
+-- @batch
+INSERT INTO t VALUES (3, 0); ${updates}
+-- @end
+;
+SELECT sum(i) FROM t;`
+  const onlyOne = mistakenTarget(two.honest, (sql) =>
+    sql.replaceAll(/(UPDATE \w+ SET [^;]*?)(?: WHERE [^;]*)?(?=;|$)/g, '$1 WHERE rowid = 0'),
+  )
+  const { cases, causes } = await lookedInto(text, NO_LIE, onlyOne, [differential, state])
+  expect(cases[0]).toMatch(/^CREATE [^;]*;(?: INSERT [^;]*;)? UPDATE \w+ SET \w+ = \w+; SELECT /)
+  expect(cases[0]).not.toContain('range AS k')
+  expect(causes).toBe(1)
+})
