@@ -15,7 +15,7 @@ import {
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
-import { withoutStrayBytes } from './identity/difference-pattern.js'
+import { OF_ELEMENTS, withoutStrayBytes } from './identity/difference-pattern.js'
 import { isUnanswered } from './unanswered.js'
 
 /** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
@@ -217,7 +217,8 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   'stray-commit': asShown,
   'stale-read': asShown,
   // Types share the code that drops a fraction or forgets infinity.
-  value: ({ shows }) => {
+  value: ({ shows, fault = '' }) => {
+    if (OF_ELEMENTS.includes(fault)) return fault
     // The UBIGINT 2^63 wraps to -2^63, which looks like a wrong sign.
     const how = shows.replace(/^U\w*INT\w*\b.*: sign$/, 'wrapped').replace(/^.*: /, '')
     return !VAGUE.test(how) && how

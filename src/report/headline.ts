@@ -126,7 +126,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     // A value that is only selected says more than its statement.
     const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
       ? withDelivery(stepOf(finding))
-      : atStatement(finding)
+      : atStatement(finding, true)
     const [type, how] = sighting?.shows.split(': ') ?? []
     if (type === undefined || how === undefined) return `a wrong value: ${summary}${where}`
     // Other types say how far it reaches where they are wrong in the same way.
@@ -309,7 +309,8 @@ function withDelivery(step: EventStep | undefined): string {
   return how.some(Boolean) ? ` with ${how.filter(Boolean).join(' and ')}` : ''
 }
 
-function atStatement(finding: Headlined): string {
+/** At the end of a headline, a smallest statement may fill all that is left. */
+function atStatement(finding: Headlined, isAtEnd = false): string {
   const text = statementOf(finding)
   // A query that only reads a table shows what has happened before it.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
@@ -327,9 +328,9 @@ function atStatement(finding: Headlined): string {
       : ''
   const again = isRepeated(finding) ? 'a repeated ' : ''
   const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
-  return shown
-    ? ` at ${clip(shown, STATEMENT_LENGTH_MAX)}${withDelivery(stepOf(finding))}${after}`
-    : ''
+  const rest = withDelivery(stepOf(finding)) + after
+  const isWhole = isAtEnd && !rest && finding.reduced?.minimal
+  return shown ? ` at ${isWhole ? shown : clip(shown, STATEMENT_LENGTH_MAX)}${rest}` : ''
 }
 
 /** Whether a smallest case needs its statement twice in the same way, as a stale plan or a cache does. */

@@ -162,3 +162,14 @@ test('lists in binary that are described as text are one cause, whatever they ho
   const text = ['INTEGER', 'JSON'].map(binary).join('\n')
   expect((await lookedInto('every-oid-text', text)).causes).toBe(1)
 })
+
+test.each([
+  ['list-nulls-dropped', "SELECT '[NULL]'::INTEGER[];", 'SELECT [NULL::JSON];'],
+  ['empty-text-as-null', "SELECT '';", "SELECT '[, 42]'::VARIANT[];"],
+] as const)(
+  '%s has one cause, also in a list that is compared as a whole',
+  async (mutant, ...texts) => {
+    expect((await tried(mutant, texts[1])).all).toHaveLength(1)
+    expect((await lookedInto(mutant, texts.join('\n'))).causes).toBe(1)
+  },
+)

@@ -11,7 +11,7 @@ import { usesOf } from './uses.js'
 
 /** Nearly every case has these, so they say nothing about its fault. */
 const USUAL =
-  /^(?:statement:(?:SELECT|INSERT|CREATE TABLE|CREATE SCHEMA|ATTACH|other)$|operator:(?:\*|=|::)$|clause:.* (?:SELECT|FROM|VALUES|AS|INTO|TABLE|BY|ON|NOT|ALL|CAST|NULL)$|call:|parameter:.* (?:\d|later)$)/
+  /^(?:statement:(?:SELECT|INSERT|CREATE TABLE|CREATE SCHEMA|ATTACH|other)$|operator:(?:\*|=|::)$|clause:.* (?:SELECT|FROM|VALUES|AS|INTO|TABLE|BY|ON|NOT|ALL|CAST|NULL|PRECEDING)$|call:|parameter:.* (?:\d|later)$)/
 
 /**
  * What the statements of a case have that may be the reason for a fault: their kinds, functions, operators, clauses, types, and the

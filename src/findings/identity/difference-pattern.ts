@@ -186,6 +186,8 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   if (subject?.startsWith('?"') && subject.includes(NUL) && !reference?.includes(NUL))
     return RAW_BYTES
   if (isUnquoted({ reference, subject }, type)) return UNQUOTED
+  const ofElements = isTextual(type) && mannerOfElements({ reference, subject })
+  if (ofElements) return ofElements
   const text = unreadable(subject ?? '', type)
   if (RAW.test(text ?? '')) return RAW_BYTES
   // Nested values as JSON or as DuckDB prints them, whatever is inside.
@@ -193,6 +195,21 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   const shape = text?.replaceAll(NUMBER, 'n')
   // A bare number is the wrong text of many types, each for a reason of its own.
   return shape === 'n' ? undefined : shape
+}
+
+/** These show in the text of a list, whatever its elements are. */
+export const OF_ELEMENTS = ['NULL elements lost', 'empty became NULL']
+
+/** For a list of JSON or VARIANT, which is compared as a whole. */
+function mannerOfElements({ reference, subject }: DifferingCell): string | undefined {
+  const [ours, theirs] = [reference, subject].map((cell) => {
+    const inner = /^\?"\[(.*)\]"$/s.exec(cell ?? '')?.[1]
+    const parts = inner ? inner.split(/, ?/) : []
+    const cells = parts.map((one) => (one === 'NULL' ? one : JSON.stringify(one)))
+    return inner !== undefined && `[${cells.join(', ')}]`
+  })
+  const found = ours && theirs && valueDifferenceOf(ours, theirs, parseDuckType('VARCHAR[]'))
+  return found && OF_ELEMENTS.includes(found.how) ? found.how : undefined
 }
 
 /** Whether a list came as its elements between braces, although some need quotes. Clients then lose, split or change these. */

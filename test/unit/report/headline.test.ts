@@ -369,3 +369,11 @@ test.each([
   const more = { sighting: { skeleton, types: ['BIT'] }, shows: ['DATE: fewer rows'] }
   expect(headline({ mismatch: 'row-count' }, { text: skeleton }, more)).toContain(words)
 })
+
+test('a smallest statement at the end of a headline is shown whole', () => {
+  const text =
+    'SELECT sum(1) OVER (ORDER BY i RANGE BETWEEN 0 PRECEDING AND 1 FOLLOWING) FROM (VALUES (1)) x(i)'
+  const mismatch = { mismatch: 'value', summary: '(2) became (1)' } as const
+  expect(headline(mismatch, { text }, { reduced: { minimal: true } })).toContain(text)
+  expect(headline(mismatch, { text })).not.toContain(text)
+})
