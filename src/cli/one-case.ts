@@ -40,7 +40,7 @@ export function confirmedMismatch(file: string): z.output<typeof mismatchFile> |
   if (record.status !== 'unconfirmed') return record
   throw new UsageError(
     `${basename(dirname(file))}: this mismatch was seen once and not again`,
-    `run it again first: npx goldeneye replay ${file}`,
+    `run it again first, with the --subject of its run: npx goldeneye replay ${file}`,
   )
 }
 
