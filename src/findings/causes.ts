@@ -1,6 +1,7 @@
 import { type Plan, statementsOf } from '../model/plan.js'
 import { staleCause } from '../model/stale.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
+import { EARLY_SNAPSHOT } from './attribution/diagnosis.js'
 import type { CaseDifference } from './differences.js'
 import {
   featuresOfCase,
@@ -112,9 +113,13 @@ export class Causes {
    * cause, which is its own where no earlier finding has the same.
    */
   add(finding: FoundCase, first: DifferenceKey, key: DifferenceKey): string {
-    const stale = staleCause(finding.attribution?.diagnosis)
-    this.explain(finding.id, [stale])
-    if (stale) return finding.id
+    const { diagnosis } = finding.attribution ?? {}
+    // Graver faults look like these, so only the same diagnosis may join them.
+    if (staleCause(diagnosis) || diagnosis === EARLY_SNAPSHOT) {
+      const id = this.diagnosed(diagnosis) ?? finding.id
+      this.explain(id, [diagnosis, diagnosis === EARLY_SNAPSHOT && ANY_DIAGNOSIS])
+      return id
+    }
     const traits = traitsOf(finding, key)
     const alike = alikeOf(first)
     const same = this.sameAs(traits)

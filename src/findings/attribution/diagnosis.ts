@@ -140,6 +140,8 @@ function isInherited({ plan, subject }: Evidence): boolean {
   return isMade && /already exists/.test(errorIn(subject.records[0]) ?? '')
 }
 
+export const EARLY_SNAPSHOT = 'BEGIN takes the snapshot, before the first read'
+
 /** DuckDB takes the snapshot at the first statement that reads a database. A server may send one of its own with BEGIN. */
 function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
   const steps = plan.steps.map((step) => {
@@ -147,8 +149,7 @@ function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
     return { ...step, statement: statement(`${step.statement.sql}\n; FROM duckdb_tables()`) }
   })
   const isTried = plan.sessions.length > 1 && steps.some((step, at) => step !== plan.steps[at])
-  const diagnosis = 'BEGIN takes the snapshot, before the first read'
-  return isTried ? [{ diagnosis, plan: { ...plan, steps } }] : []
+  return isTried ? [{ diagnosis: EARLY_SNAPSHOT, plan: { ...plan, steps } }] : []
 }
 
 export const COMMITS_AT_END = 'a transaction that is open when its client disconnects is committed'

@@ -37,7 +37,7 @@ export function maskedOracle(
       if (verdict.kind !== 'mismatch') return verdict
       const key = differenceKeyOf(oracle.name, verdict, { evidence, types: profile.types })
       const hit = own.find((one) => isSeen(one, key))
-      const which = hit && isHabit(hit) ? verdict.summary : hit?.key.shows
+      const which = [hit?.key.shows, hit && isHabit(hit) && verdict.summary]
       const place = JSON.stringify([verdict.stepIndex, hit?.key.kind, which])
       if (!hit || done.has(place)) {
         rememberEvidence(verdict, evidence)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
+import { EARLY_SNAPSHOT } from '../../../src/findings/attribution/diagnosis.js'
 import { Causes } from '../../../src/findings/causes.js'
 import type { CaseDifference } from '../../../src/findings/differences.js'
 import {
@@ -543,4 +544,15 @@ test.each([
   }
   added('computed', text, 'value')
   expect(added('digest', 'CREATE TABLE t AS SELECT [0];', 'state', RIGHT_ROWS)).toBe(cause)
+})
+
+test('a snapshot that is taken at BEGIN explains no other wrong rows in a transaction', () => {
+  const causes = new Causes()
+  const small = parseCase(`${TABLE} BEGIN;\n-- @session b\nSELECT 0 FROM t;`, 'a.sql')
+  const key = { ...hang('SELECT 0 FROM t', 'INTEGER').key, kind: 'row-count' } as const
+  const ids = [EARLY_SNAPSHOT, undefined, EARLY_SNAPSHOT].map((diagnosis, at) => {
+    const found = { id: `${at}`, case: small, reduction: { minimal: true } }
+    return causes.add({ ...found, status: 'confirmed', attribution: { diagnosis } }, key, key)
+  })
+  expect(ids).toEqual(['0', '1', '0'])
 })
