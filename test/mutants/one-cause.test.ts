@@ -168,8 +168,8 @@ test.each([
   ['empty-text-as-null', "SELECT '';", "SELECT '[, 42]'::VARIANT[];"],
 ] as const)(
   '%s has one cause, also in a list that is compared as a whole',
-  async (mutant, ...texts) => {
-    expect((await tried(mutant, texts[1])).all).toHaveLength(1)
-    expect((await lookedInto(mutant, texts.join('\n'))).causes).toBe(1)
+  async (mutant, plain, whole) => {
+    expect((await tried(mutant, whole)).all).toHaveLength(1)
+    expect((await lookedInto(mutant, `${plain}\n${whole}`)).causes).toBe(1)
   },
 )
