@@ -98,6 +98,23 @@ test.each(MANNERS)(
   },
 )
 
+// The commands share one process, as the runs of a program that uses the API do.
+test('each run of one process sets back the settings that it has found', TIMEOUT, async () => {
+  const server = await sharedServer('reports errors')
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'one.sql'), 'SELECT 1;\n')
+  for (const setup of [
+    'SELECT 1',
+    "CREATE SCHEMA sales; SET search_path = 'sales'",
+    "ATTACH ':memory:' AS shop; USE shop; SET TimeZone = 'Asia/Tokyo'",
+  ]) {
+    await ask(server, setup)
+    const before = await ask(server, SETTINGS)
+    await goldeneye(place, ['replay', 'one.sql', '--subject', server.url])
+    expect.soft(await ask(server, SETTINGS), setup).toEqual(before)
+  }
+})
+
 test(
   'a command without a case leaves the settings, also of a database called goldeneye_test',
   TIMEOUT,

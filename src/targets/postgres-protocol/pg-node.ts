@@ -9,6 +9,7 @@ import { crashOfDatabase, earlierCrashIn } from './invalidated.js'
 import { PgLink, type RunLimits } from './pg-link.js'
 import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
 import {
+  forgetSettings,
   noteSettings,
   restoreSettings,
   rollBackShared,
@@ -100,7 +101,7 @@ export class PgNode {
     const isBeside = this.link !== undefined && this.link.death === undefined
     if (!isBeside) {
       const link = await this.opened({ startup })
-      await noteSettings(this.address, (sql) => this.askFirst(link, sql, BESIDE_TIMEOUT_MS))
+      await noteSettings(this, (sql) => this.askFirst(link, sql, BESIDE_TIMEOUT_MS))
       // A server may close the connection at a function that it does not have.
       return this.setUp(link.death === undefined ? link : await this.opened({ startup }))
     }
@@ -150,7 +151,7 @@ export class PgNode {
     if (!this.mayBeMoved) return
     this.mayBeMoved = false
     if (this.isNarrow_) await this.link?.close()
-    await restoreSettings(this.settings, false)
+    await restoreSettings(this, false)
   }
 
   /** Where clients share sessions, an aborted transaction refuses every new client. Each attempt ends another one. */
@@ -250,7 +251,8 @@ export class PgNode {
     this.closing.abort()
     await this.opening?.catch(() => undefined)
     await this.endLeft()
-    if (this.link) await restoreSettings(this.settings, true)
+    if (this.link) await restoreSettings(this, true)
+    forgetSettings(this)
   }
 }
 

@@ -5,7 +5,7 @@ import { readOwnName } from '../own-names.js'
 import { askUntil } from './agreement.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
-import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
+import type { ConnectionSettings } from './settings/connection-settings.js'
 
 /** For the connection and all that is asked on it: the time of the run may be over by now. */
 const LOOK_MS_MAX = 2_000
@@ -53,27 +53,39 @@ interface FoundSettings {
   readonly zone: string | undefined
 }
 
-/** By address, because a later connection may find what goldeneye has set. */
-const FOUND = new Map<string, FoundSettings>()
+/** What each open node has to set back. A later run of the same process may find other settings, or another server. */
+const FOUND = new Map<Node, FoundSettings>()
 
+type Node = { readonly address: string; readonly settings: ConnectionSettings }
 type Ask = (sql: string) => Promise<Outcome>
 
-/** Reads the settings before goldeneye changes any. */
-export async function noteSettings(address: string, ask: Ask): Promise<void> {
-  if (FOUND.has(address)) return
+/** Reads the settings before goldeneye changes any. An open node of the same address may have changed them already. */
+export async function noteSettings(node: Node, ask: Ask): Promise<void> {
+  const earlier = () => [...FOUND].find(([{ address }]) => address === node.address)?.[1]
+  const found = earlier() ?? (await readSettings(ask))
+  FOUND.set(node, earlier() ?? found)
+}
+
+async function readSettings(ask: Ask): Promise<FoundSettings> {
   const path = await settingOf('search_path', ask)
   const zone = path === undefined ? undefined : await settingOf('TimeZone', ask)
   // A killed run may have left its own.
-  if (!FOUND.has(address)) FOUND.set(address, { path: isOwn(path) ? '' : path, zone })
+  return { path: isOwn(path) ? '' : path, zone }
+}
+
+export function forgetSettings(node: Node): void {
+  FOUND.delete(node)
 }
 
 /** Sets back what a new client finds of goldeneye's settings, where all clients share them. The time zone is needed until the end. */
-export async function restoreSettings(settings: ConnectionSettings, isEnd: boolean): Promise<void> {
-  const { path, zone = 'UTC' } = FOUND.get(addressOf(settings)) ?? {}
+export async function restoreSettings(node: Node, isEnd: boolean): Promise<void> {
+  const { path, zone = 'UTC' } = FOUND.get(node) ?? {}
   if (path === undefined) return
-  await onNewLink(settings, async (link) => {
+  await onNewLink(node.settings, async (link) => {
     const ask: Ask = (sql) => link.query(sql, LIMITS)
-    if (isOwn(await settingOf('search_path', ask)))
+    const now = await settingOf('search_path', ask)
+    // DuckDB moves a session to `main` when its current schema is dropped.
+    if (isOwn(now) || (now === 'main' && path !== now))
       await ask(`SET search_path = ${quoteString(path)}`)
     if (isEnd && zone !== 'UTC' && (await settingOf('TimeZone', ask)) === 'UTC')
       await ask(`SET TimeZone = ${quoteString(zone)}`)

@@ -35,6 +35,7 @@ export class OwnNamesOnEndpoint {
     const nodes = endpoints.map((endpoint) => new PgNode(endpoint, generic, CANCEL_GRACE_MS))
     const tried = await Promise.allSettled(nodes.map((node) => node.connected()))
     const reached = nodes.filter((_, index) => tried[index]?.status === 'fulfilled')
+    await Promise.all(nodes.map((node) => reached.includes(node) || node.close()))
     if (reached.length > 0) return new OwnNamesOnEndpoint(reached)
     const reason: unknown = tried.find((one) => one.status === 'rejected')?.reason
     throw reason instanceof ConnectFailure ? reason.asUsageError() : reason
