@@ -5,7 +5,7 @@ import { Findings } from '../findings/findings.js'
 import { FindingsLog } from '../findings/findings-log.js'
 import type { Investigation } from '../findings/investigate/investigate.js'
 import { EARLY_WORKLOAD, type OwnLosses } from '../findings/own-losses.js'
-import { restOfCase } from '../findings/rest-of-case.js'
+import { type CaseInParts, inParts } from '../findings/rest-of-case.js'
 import { stepText } from '../findings/steps-shown.js'
 import { unanswered } from '../findings/unanswered.js'
 import { planOf } from '../generate/sample.js'
@@ -21,12 +21,12 @@ import type { EventBody, EventOf } from '../report/events.js'
 import { skeleton } from '../sql/skeleton.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
-import { mismatchOf, type Sides, type Trial, withMismatchesOf } from '../trial/trial.js'
+import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import { type endsAsIn, withoutHiddenState } from './as-in-baseline.js'
 import { canaryCaught } from './canary.js'
 import { type CaseRun, mustRunAlone, runAtOnce } from './cases-at-once.js'
-import { type CaseStatementCounts, caseFinished, countStatements } from './events/case-events.js'
+import { caseFinished } from './events/case-events.js'
 import { hashesOf } from './events/hashes.js'
 import { lossIncidents } from './events/indeterminate-events.js'
 import { WaitRecorder } from './events/wait-recorder.js'
@@ -362,25 +362,20 @@ class Campaign {
     const consider = ({ trial }: SupportedTrial) =>
       this.findings.consider(isAsBefore ? withoutHiddenState(trial) : trial, id)
     const parts = [first]
-    const done: CaseStatementCounts[] = []
-    let seen = await consider(first)
-    let { trial } = seen
+    const seen = await consider(first)
     const startedMs = this.options.nowMs()
     const mayGoOn = () =>
       parts.length < PARTS_MAX &&
       this.options.nowMs() - startedMs <= PARTS_SHARE * this.durationMs &&
       !this.isGraveFirst &&
       !this.reasonToStop()
-    while (seen.blockedAt !== undefined && mayGoOn()) {
-      const rest = restOfCase(seen.trial.evidence, seen.blockedAt)
-      if (!rest) break
-      done.push(countStatements(seen.trial.evidence, rest.done))
-      const part = await this.trials.run(rest.plan)
+    const whole = await inParts(seen, async (rest) => {
+      if (!mayGoOn()) return undefined
+      const part = await this.trials.run(rest)
       parts.push(part)
-      seen = await consider(part)
-      trial = withMismatchesOf(trial, seen.trial)
-    }
-    return { trial, parts, done }
+      return consider(part)
+    })
+    return { ...whole, parts }
   }
 
   private report(planned: PlannedCase, { elapsedMs, part }: CaseRun, judged: JudgedCase): void {
@@ -490,9 +485,6 @@ class Campaign {
   }
 }
 
-interface JudgedCase {
-  readonly trial: Trial
+interface JudgedCase extends CaseInParts {
   readonly parts: readonly SupportedTrial[]
-  /** The counts of the statements that were executed and not run again in a later part. */
-  readonly done: readonly CaseStatementCounts[]
 }

@@ -31,6 +31,7 @@ import { Losses } from './losses.js'
 import { tellsStatus } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
 import { recordedCauses } from './recorded-causes.js'
+import type { JudgedPart } from './rest-of-case.js'
 
 /** Both sides. The subject's profile changes when something is learned about it. */
 export interface LearningSides extends Sides {
@@ -131,15 +132,10 @@ export class Findings {
   }
 
   /**
-   * Puts the differences of a trial into the queue, without those that are accepted or explained. Gives the trial as it was judged
-   * in the end, and the step after which everything may follow from a difference. `isFurther` marks a rerun by the investigator. Its
-   * differences are not logged as seen, because reports list those that come after the end of their case as not followed up.
+   * Puts the differences of a trial into the queue, without those that are accepted or explained. `isFurther` marks a rerun by the
+   * investigator. Its differences are not logged as seen, because reports list those after the end of their case as not followed up.
    */
-  async consider(
-    asRun: Trial,
-    from: CaseId,
-    isFurther = false,
-  ): Promise<{ readonly trial: Trial; readonly blockedAt: number | undefined }> {
+  async consider(asRun: Trial, from: CaseId, isFurther = false): Promise<JudgedPart> {
     this.isStatusTold ||= tellsStatus(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     const trial = await this.withoutUnrepeated(asRun)

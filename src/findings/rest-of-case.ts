@@ -3,6 +3,38 @@ import { isTimeout } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
 import { inPlainestWay } from '../reduce/delivery.js'
 import { isRead } from '../sql/statement-kind.js'
+import { type Trial, withMismatchesOf } from '../trial/trial.js'
+
+/** A trial as it was judged, and the step after which everything may follow from a difference. */
+export interface JudgedPart {
+  readonly trial: Trial
+  readonly blockedAt: number | undefined
+}
+
+export interface CaseInParts {
+  /** The last part, with the mismatches of all. */
+  readonly trial: Trial
+  /** The earlier parts, each with the steps that were not run again. */
+  readonly done: readonly (readonly [Evidence, ReadonlySet<number>])[]
+}
+
+/** Runs the rest of a case behind each difference that hides it, until `run` gives nothing. */
+export async function inParts(
+  first: JudgedPart,
+  run: (plan: Plan, partsSoFar: number) => Promise<JudgedPart | undefined>,
+): Promise<CaseInParts> {
+  const done: CaseInParts['done'][number][] = []
+  let { trial, blockedAt } = first
+  while (blockedAt !== undefined) {
+    const rest = restOfCase(trial.evidence, blockedAt)
+    const next = rest && (await run(rest.plan, done.length + 1))
+    if (!rest || !next) break
+    done.push([trial.evidence, rest.done])
+    trial = withMismatchesOf(trial, next.trial)
+    blockedAt = next.blockedAt
+  }
+  return { trial, done }
+}
 
 export interface RestOfCase {
   readonly plan: Plan

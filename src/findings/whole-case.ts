@@ -7,7 +7,7 @@ import {
   type FindingsRecord,
   type LearningSides,
 } from './findings.js'
-import { restOfCase } from './rest-of-case.js'
+import { type CaseInParts, inParts } from './rest-of-case.js'
 
 /** The most parts of a case that are run, each behind a difference that hides what comes after it. */
 const PARTS_MAX = 24
@@ -24,22 +24,29 @@ export async function lookIntoCase(
     readonly options: FindingsOptions
     readonly record: FindingsRecord
   },
-): Promise<Trial> {
+): Promise<{ readonly trial: Trial; readonly whole: CaseInParts }> {
   const { sides, options } = on
   const findings = new Findings(sides, options, on.record)
   findings.begin(from)
+  const lookInto = async (part: Trial) => {
+    const seen = await findings.consider(part, from)
+    while (await findings.next());
+    return seen
+  }
   try {
-    const first = await findings.consider(trial, from)
-    let seen = first
-    for (let part = 1; part <= PARTS_MAX; part += 1) {
-      while (await findings.next());
-      const rest = seen.blockedAt !== undefined && restOfCase(seen.trial.evidence, seen.blockedAt)
-      if (!rest) break
-      const next = await tryPlan(rest.plan, sides, options.oracles, findings.settings)
-      seen = await findings.consider(next, from)
-    }
+    const first = await lookInto(trial)
+    const whole = await inParts(first, async (rest, parts) =>
+      parts > PARTS_MAX
+        ? undefined
+        : lookInto(await tryPlan(rest, sides, options.oracles, findings.settings)),
+    )
     await findings.end()
-    return first.trial
+    // An oracle that a missing answer has kept from judging has judged the rest.
+    const verdicts = first.trial.verdicts.map((one) => {
+      const later = whole.trial.verdicts.find(({ oracle }) => oracle === one.oracle)
+      return one.verdict.kind === 'inconclusive' && later?.verdict.kind === 'agree' ? later : one
+    })
+    return { trial: { ...first.trial, verdicts }, whole }
   } catch (error) {
     if (isCutShort(error)) await findings.end(error)
     throw error

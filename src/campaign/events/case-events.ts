@@ -1,3 +1,4 @@
+import type { CaseInParts } from '../../findings/rest-of-case.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
 import { isSuccess } from '../../model/outcome.js'
@@ -29,6 +30,10 @@ export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>)
     }
   }
   return { statements, executedOnBoth, failedOnBoth, failures: failuresOf(evidence, steps) }
+}
+
+export function countParts({ trial, done }: CaseInParts): CaseStatementCounts {
+  return sumOf([countStatements(trial.evidence), ...done.map((one) => countStatements(...one))])
 }
 
 export function sumOf(all: readonly CaseStatementCounts[]): CaseStatementCounts {
@@ -65,14 +70,13 @@ export function caseFinished(
     readonly mayFail?: boolean
     readonly skipped?: readonly CountedReason[]
     readonly simplified?: readonly CountedReason[]
-    /** The counts of the parts of this case that were executed before and not again in this trial. */
-    readonly done?: readonly CaseStatementCounts[]
+    readonly done?: CaseInParts['done']
     readonly hashed?: Hashed
   },
-): EventBody {
+): Extract<EventBody, { type: 'case-finished' }> {
   const ignored = trial.verdicts.flatMap(({ verdict }) => verdict.ignored)
   const { concurrent } = trial.evidence
-  const { failures, ...counts } = sumOf([countStatements(trial.evidence), ...(more.done ?? [])])
+  const { failures, ...counts } = countParts({ trial, done: more.done ?? [] })
   return {
     type: 'case-finished',
     workload: id.workload,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
+import { countParts } from '../../../src/campaign/events/case-events.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import type { Investigation } from '../../../src/findings/investigate/investigate.js'
@@ -52,9 +53,10 @@ async function findingsOn(text: string, sides: Sides) {
   const asRun = await tryPlan(plan, sides, oracles, investigation.settings)
   const record = new Recorded()
   const options = { ...investigation, known: new KnownDifferences([]) }
-  const trial = await lookIntoCase(asRun, FROM, { sides: { ...sides }, options, record })
+  const { trial, whole } = await lookIntoCase(asRun, FROM, { sides: { ...sides }, options, record })
   return {
     trial,
+    executed: countParts(whole).executedOnBoth,
     doubts: record.doubts,
     shown: record.findings.map(({ mismatch, trial: { evidence } }) => {
       const step = statementsOf(evidence.plan)[mismatch.stepIndex ?? -1]
@@ -142,4 +144,13 @@ test('what only one side has is left out, and the rest is run without it', async
     expect.stringContaining('the subject does not support it'),
   ])
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree'])
+})
+
+test('behind a hang the end state is judged, and each statement counts once', async () => {
+  const { trial, executed } = await findingsOf(
+    'CREATE TABLE t (i INTEGER);\nSELECT 1;\nSELECT 7;\nINSERT INTO t VALUES (2);',
+    (sql) => (sql.includes('7') ? { kind: 'unknown', reason: 'timeout', detail: '' } : undefined),
+  )
+  expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['mismatch', 'agree'])
+  expect(executed).toBe(3)
 })

@@ -1,5 +1,5 @@
 import type { BehindAccepted } from '../../../campaign/changes/all-changes.js'
-import { caseFinished } from '../../../campaign/events/case-events.js'
+import { caseFinished, countParts } from '../../../campaign/events/case-events.js'
 import { lossIncidents } from '../../../campaign/events/indeterminate-events.js'
 import { brokenExpectation } from '../../../campaign/vacuous-agreement.js'
 import type { LoadedCase } from '../../../cases/import/load.js'
@@ -7,6 +7,7 @@ import type { KnownDifferences } from '../../../findings/accepted/known-differen
 import { knownMatched, skippedAsKnown } from '../../../findings/accepted/known-events.js'
 import { FindingsLog } from '../../../findings/findings-log.js'
 import type { Investigation } from '../../../findings/investigate/investigate.js'
+import type { CaseInParts } from '../../../findings/rest-of-case.js'
 import { unanswered } from '../../../findings/unanswered.js'
 import { lookIntoCase } from '../../../findings/whole-case.js'
 import type { CaseId, Plan, Step } from '../../../model/plan.js'
@@ -54,7 +55,9 @@ export async function replayCase(whole: NamedCase, place: CasePlace) {
   const mended = place.isNamed ? mendedBy(trial, one) : undefined
   const lost = lossIncidents(trial, opened.sides, one.name)
   const { profile } = opened.sides
-  const ended = finishedEvent(trial, one, { ...place, because, mended, startedMs, profile })
+  const first = finishedEvent(trial, one, { ...place, because, mended, startedMs, profile })
+  const inParts = looked.whole ? countParts(looked.whole).executedOnBoth : 0
+  const ended = { ...first, executedOnBoth: Math.max(first.executedOnBoth, inParts) }
   const events = [...lost, ...accepted, ...looked.events, ended, ...mistakeIn(trial, one, place)]
   // The lines of the file belong to the whole case.
   return { one, trial: accepted.length > 0 ? asSent : trial, events }
@@ -111,7 +114,7 @@ export function finishedEvent(
     readonly startedMs: number
     readonly profile: Profile
   } & Pick<CasePlace, 'index' | 'isNamed'>,
-): EventBody {
+) {
   const id: CaseId = { workload: name, seed: '0', index: more.index }
   return caseFinished(id, trial, {
     elapsedMs: clock.nowMs() - more.startedMs,
@@ -136,6 +139,7 @@ function isKept({ case: { header }, isTest = false }: LoadedCase): boolean {
 interface Looked {
   /** The trial, judged without what the reference does not repeat. */
   readonly trial: Trial
+  readonly whole?: CaseInParts
   /** Why mismatches prove nothing, where none of them became a finding. */
   readonly because: string | undefined
   readonly events: readonly EventBody[]
@@ -182,12 +186,12 @@ async function lookAt(
   const from = { workload: one.name, seed: '0', index }
   const options = { ...investigation, settings, tell, known, isFile: true }
   try {
-    const judgedAgain = await lookIntoCase(trial, from, {
+    const looked = await lookIntoCase(trial, from, {
       sides: { ...opened.sides },
       options,
       record,
     })
-    return { trial: judgedAgain, because: record.because, events: record.events }
+    return { ...looked, because: record.because, events: record.events }
   } catch (error) {
     if (!isCutShort(error) || record.events.length === 0) throw error
     return { trial, because: undefined, events: record.events }
