@@ -84,15 +84,20 @@ export interface Unknown {
   readonly isCut?: true
 }
 
+export const UNFINISHED = 'the answer begins and does not end'
+
 /** For a statement that is given up now: because it took too long, or because the time of the run is over. */
-export function lateAnswer(limits: {
-  readonly timeoutMs: number
-  readonly signal?: AbortSignal
-}): Unknown {
+export function lateAnswer(
+  limits: {
+    readonly timeoutMs: number
+    readonly signal?: AbortSignal
+  },
+  hasBegun = false,
+): Unknown {
   const late = { kind: 'unknown', reason: 'timeout' } as const
   return limits.signal?.aborted
     ? { ...late, detail: 'no answer before the time of the run was over', isCut: true }
-    : { ...late, detail: `no answer in ${limits.timeoutMs} ms` }
+    : { ...late, detail: `${hasBegun ? UNFINISHED : 'no answer'} in ${limits.timeoutMs} ms` }
 }
 
 /** PostgreSQL's transaction status byte: idle (I), in a transaction (T), in a failed transaction (E). */

@@ -1,4 +1,5 @@
 import { aroundChange, clip } from '../model/clip.js'
+import { UNFINISHED } from '../model/outcome.js'
 import { staleCause } from '../model/stale.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { isOfOneValue } from '../sql/one-value.js'
@@ -179,7 +180,8 @@ const WORDS: Readonly<Record<string, Words>> = {
       ? `${summary}: ${statementOf(finding) || 'a statement'}`
       : `the connection is closed${during(finding)}`
   },
-  hang: (finding) => `no answer comes${during(finding)}`,
+  hang: (finding) =>
+    `${finding.mismatch.subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`,
   outcome: (finding) => {
     const { mismatch } = finding
     const isRefused = mismatch.subject.startsWith('error ')
@@ -293,7 +295,7 @@ function during(finding: Headlined): string {
   const { reference } = finding.mismatch
   // An answer that goldeneye could not read from the reference is no error.
   const isError = /^error (?!not-sent)/.test(reference)
-  if (isError) return ' in place of an error'
+  if (isError) return ` in place of an error${withDelivery(stepOf(finding))}`
   const types = typesOf(finding)
   const what = finding.sighting?.skeleton === 'SELECT ?' ? 'parameters' : 'values'
   if (types.length > 1)
@@ -314,11 +316,11 @@ function atStatement(finding: Headlined, isAtEnd = false): string {
   const text = statementOf(finding)
   // A query that only reads a table shows what has happened before it.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
-  // So does an error whose smallest case needs a transaction.
+  // So does an error whose smallest case needs a transaction or a setting.
   const isLater =
-    finding.mismatch.mismatch === 'outcome' &&
+    ['outcome', 'error-class'].includes(finding.mismatch.mismatch) &&
     finding.reduced?.minimal &&
-    finding.steps?.some((step) => statementKind(step.text) === 'BEGIN')
+    finding.steps?.some((step) => /^(?:BEGIN|SET)\b/.test(statementKind(step.text)))
   const before = (isPlain || isLater) && historyOf(finding)
   const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const { length } = finding.reduced?.minimal ? splitStatements(text) : []
@@ -345,7 +347,7 @@ const OF_SESSION = /^-- (\w+ session \S+)$/
 
 /** The statement before the mismatch. Where that is the opening of a session, the kinds of all steps but those that create. */
 function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
-  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(({ text }) => text)
+  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(sentText)
   const last = before.at(-1)
   if (steps[before.length - 1]?.reference.startsWith('error '))
     return `a failed ${statementKind(last ?? '')}`
@@ -370,8 +372,12 @@ function stepOf({ mismatch, steps = [] }: Headlined): EventStep | undefined {
   return steps[mismatch.stepIndex ?? steps.length - 1]
 }
 
-/** Empty where it is not known. A driver sends PostgreSQL's words, whatever the reference is asked in their place. */
+/** Empty where it is not known. */
 function statementOf(finding: Headlined): string {
-  const { text = finding.statement ?? '', driver } = stepOf(finding) ?? {}
+  return sentText(stepOf(finding) ?? { text: finding.statement ?? '' })
+}
+
+/** A driver sends PostgreSQL's words, whatever the reference is asked in their place. */
+function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
   return (driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text).trim()
 }

@@ -4,6 +4,7 @@ import type { Mismatch, Oracle } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
+import { unlessCutShort } from '../../trial/cut-short.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
 import { attribute } from '../attribution/attribute.js'
 import {
@@ -177,16 +178,20 @@ async function inSimplest(
   // Another oracle may have reported the simplest case.
   const { oracle, mismatch, trial } = shown
   const { plan } = trial.evidence
+  const oracles = all.oracles.slice(0, all.oracles.indexOf(oracle) + 1)
+  const signature = signatureOf(shown, sides.profile)
   // Nothing is smaller than one plain query, and each time that it is not answered costs a time limit.
   if (isUnanswered(mismatch) && plan.steps.length === 1) {
     const counts = { executions, recalled: 0, runs: executions }
     const reduction = { ...counts, case: { ...original, plan }, minimal: true, mattered: [] }
     const tiers = { reference: 0, subject: executions }
-    const runs = isSure && tries === 1 ? first : together(first, { ...first, seen: 1, of: tries })
+    let runs = mismatch.mismatch === 'hang' ? { ...first, seen: 1, of: tries } : first
+    // A hang at the first try may be chance.
+    const again = () => countRuns(plan, signature, sides, { ...all, oracles, times: 1 })
+    const more = runs !== first && tries === 1 && (await unlessCutShort(again))
+    if (more) runs = together(runs, more)
     return { reduction, tiers, runs, shown, oracle }
   }
-  const oracles = all.oracles.slice(0, all.oracles.indexOf(oracle) + 1)
-  const signature = signatureOf(shown, sides.profile)
   const runs = isSure
     ? { ...first, last: shown }
     : await confirmUndisturbed(plan, signature, sides, { ...all, oracles })

@@ -111,7 +111,7 @@ export class PgLink {
     let late: Unknown | undefined
     const tooLate = () => {
       if (late) return
-      late = lateAnswer(limits)
+      late = lateAnswer(limits, this.started.connection.progress > 0)
       this.giveUp(timers, late.detail, limits)
     }
     const wait = (tick: number, last: { readonly tick: number; readonly progress: number }) =>

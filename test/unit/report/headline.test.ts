@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { lateAnswer } from '../../../src/model/outcome.js'
 import {
   GOES_ON,
   type Headlined,
@@ -376,4 +377,19 @@ test('a smallest statement at the end of a headline is shown whole', () => {
   const mismatch = { mismatch: 'value', summary: '(2) became (1)' } as const
   expect(headline(mismatch, { text }, { reduced: { minimal: true } })).toContain(text)
   expect(headline(mismatch, { text })).not.toContain(text)
+})
+
+test('a hang in place of an error names its delivery, and says that the answer has begun', () => {
+  const subject = lateAnswer({ timeoutMs: 5 }, true).detail
+  const hang = { mismatch: 'hang', reference: 'error catalog', subject }
+  expect(headline(hang, { delivery: 'extended fetch=2' })).toBe(
+    'the answer begins and does not end in place of an error with the delivery extended fetch=2',
+  )
+})
+
+test('an error that needs a setting names it as the driver has sent it', () => {
+  const texts = ["SET VARIABLE a = 1\n-- in PostgreSQL's words:\nSET ROLE NONE", 'ROLLBACK']
+  const steps = texts.map((text) => ({ reference: '', subject: '', driver: 'pgx 5', text }))
+  const error = { mismatch: 'error-class', summary: 'transaction became internal', stepIndex: 1 }
+  expect(headline(error, {}, { steps, ...SMALLEST })).toContain('at ROLLBACK after SET ROLE NONE,')
 })
