@@ -1,7 +1,8 @@
+import { isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { staleCause } from '../model/stale.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
-import { EARLY_SNAPSHOT } from './attribution/diagnosis.js'
+import { UNSENT } from './attribution/votes.js'
 import type { CaseDifference } from './differences.js'
 import {
   featuresOfCase,
@@ -32,8 +33,10 @@ import {
   faultsOf,
   isOfStored,
   isUnsent,
+  LEAVES_OUT,
   type Look,
   mannerOf,
+  OF_CONNECTIONS,
   OF_CONTENTS,
   OPERATION,
   STORES_WRONG,
@@ -68,6 +71,7 @@ const FLEETING: Features = new Set(['fleeting'])
 const COMPUTES_WRONG = 'computes wrong'
 const ANY_WRITE = 'any write'
 const ANY_DIAGNOSIS = 'any diagnosis'
+const NOT_IMITATED = [UNSENT, RIGHT_ROWS]
 
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
@@ -92,6 +96,10 @@ export class Causes {
       : [...symptomsOf(key), atSight(key), divergenceOf(key), errorOf(key)]
     const found = this.find([key.kind, formOf(key), ...symptoms], features)
     if (found !== undefined || isNarrow) return found
+    // On a shared connection, the set-up of a session fails in the transaction of another.
+    const answer = evidence.subject.records[stepIndex]?.outcomes[0]
+    if (answer?.kind === 'unknown' && answer.isOpened === false)
+      return this.find(OF_CONNECTIONS, features)
     // A statement that only selects a value is as small as it can be, and says how far the cause reaches.
     const id = this.find(valueFaults(plan, key), features)
     if (id !== undefined && selectsValue(plan, key)) this.explainByFeatures(id, plan, key)
@@ -101,6 +109,11 @@ export class Causes {
   /** The cause with this diagnosis; without one, the first that has any. */
   diagnosed(diagnosis = ANY_DIAGNOSIS): string | undefined {
     return this.find([diagnosedOf(diagnosis)], () => NOTHING)
+  }
+
+  /** The cause for which not all statements of a text are answered. */
+  get leavingOut(): string | undefined {
+    return this.find([LEAVES_OUT], () => NOTHING)
   }
 
   /** A cause that comes and goes, and that any such difference of this family will be counted under. */
@@ -114,10 +127,11 @@ export class Causes {
    */
   add(finding: FoundCase, first: DifferenceKey, key: DifferenceKey): string {
     const { diagnosis } = finding.attribution ?? {}
-    // Graver faults look like these, so only the same diagnosis may join them.
-    if (staleCause(diagnosis) || diagnosis === EARLY_SNAPSHOT) {
+    // Many faults give a plain query wrong rows. A run can show whether it is this one, so no likeness may stand in for that.
+    const isOfHistory = isOfRows(key.kind) && finding.case.plan.steps.length > 1
+    if (staleCause(diagnosis) || (diagnosis && isOfHistory && !NOT_IMITATED.includes(diagnosis))) {
       const id = this.diagnosed(diagnosis) ?? finding.id
-      this.explain(id, [diagnosis, diagnosis === EARLY_SNAPSHOT && ANY_DIAGNOSIS])
+      this.explain(id, [diagnosedOf(diagnosis), !staleCause(diagnosis) && ANY_DIAGNOSIS])
       return id
     }
     const traits = traitsOf(finding, key)

@@ -1,5 +1,6 @@
 import { gravityOf } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
+import { asSimpleQueries } from '../reduce/delivery.js'
 import { elsewhereText } from '../report/findings.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
@@ -8,7 +9,8 @@ import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
 import { imitatedFault } from './attribution/diagnosis.js'
 import type { Causes } from './causes.js'
-import type { CaseDifference } from './differences.js'
+import { type CaseDifference, differencesIn } from './differences.js'
+import { symptomOf } from './identity/difference-key.js'
 import { WriteKind } from './identity/write-kind.js'
 import type { MismatchTrial } from './investigate/candidates.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
@@ -91,6 +93,7 @@ export class Investigator {
     const { place, found, investigation } = this
     const diagnosed = await this.reached(() => this.diagnosedCause())
     if (diagnosed) return place.again(diagnosed)
+    if (await this.reached(() => this.isBehindBatch())) return
     for (const one of STALENESSES) if (await this.reached(() => this.isStale(one))) return
     const inTurn = () => this.reached(() => oneAfterAnother(found, place.sides, investigation))
     const apart = await inTurn()
@@ -125,6 +128,29 @@ export class Investigator {
     const isKnown = (one: string) => causes.diagnosed(one) !== undefined
     const diagnosis = await imitatedFault({ ...found, trial }, sides, this.investigation, isKnown)
     return diagnosis && causes.diagnosed(diagnosis)
+  }
+
+  /** Counts the difference with a known fault that leaves out statements of a text, if it is gone once each is sent alone. */
+  private async isBehindBatch(): Promise<boolean> {
+    const { place, waiting } = this
+    const { key, mismatch } = waiting.difference
+    const { plan, concurrent } = waiting.trial.evidence
+    const cause = place.causes.leavingOut
+    const parts = plan.steps.map((step) =>
+      step.kind === 'statement' && step.statement.delivery === 'simple'
+        ? asSimpleQueries(step)
+        : [step],
+    )
+    const isBehind = parts.slice(0, mismatch.stepIndex).some((one) => one.length > 1)
+    if (!cause || !isBehind || concurrent || isSureAtOnce(mismatch)) return false
+    const trial = await this.tried({ ...plan, steps: parts.flat() })
+    const { all, blockedAt = Infinity } = differencesIn(trial, place.sides.profile)
+    const isReached =
+      blockedAt >= parts.slice(0, (mismatch.stepIndex ?? Infinity) + 1).flat().length
+    if (!isReached || all.some((one) => symptomOf(one.key) === symptomOf(key))) return false
+    place.again(cause)
+    await place.consider(trial)
+    return true
   }
 
   private async investigated(): Promise<InvestigationResult> {

@@ -45,13 +45,14 @@ export function upstreamOf(
     ({ sql, delivery }) => delivery !== 'pipeline' && splitStatements(sql).length > 1,
   )
   return [
-    hasSeveral && constantFault({ kind: 'outcome', shows: 'nothing where done was right' }),
+    hasSeveral && LEAVES_OUT,
     kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
     shows.endsWith('not UTF-8') && constantFault({ kind, shows, fault: 'binary' }),
     isMinimal && isOfStored({ kind, shows }) && STORES_WRONG,
   ]
 }
 
+export const LEAVES_OUT = constantFault({ kind: 'outcome', shows: 'nothing where done was right' })
 export const STORES_WRONG = 'stores wrong rows or definitions'
 
 /** Whether it is an error that depends on what is stored. One of a parser or of a missing feature does not. */
@@ -179,14 +180,10 @@ export function behindClientsOf({ clients }: Plan, key: DifferenceKey): readonly
   if (isOwn && key.shows !== CLOSES_ALL) return [twice]
   const ofContents = familyOf(key) === OF_CONTENTS && BETWEEN_SESSIONS
   const isOfRead = key.kind === 'stale-read' || gravityOf(key.kind) === gravityOf('value')
-  return [
-    twice,
-    isOfRead && STALE.node,
-    ofContents,
-    ...CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis),
-  ]
+  return [twice, isOfRead && STALE.node, ofContents, ...OF_CONNECTIONS]
 }
 
+export const OF_CONNECTIONS = CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis)
 const AFTER_FAULT = /^\S+ after /
 
 export const BETWEEN_SESSIONS = 'wrong rows that need two sessions'

@@ -154,6 +154,16 @@ export function inPlainestWay(statement: Statement): Statement {
   return isOther ? statement : delivered(inWords(statement), 'simple')
 }
 
+/** One step for each statement of a text. */
+export function asSimpleQueries(step: Step): readonly Step[] {
+  if (step.kind !== 'statement') return []
+  const simple = inPlainestWay(step.statement)
+  const texts = splitStatements(simple.sql)
+  if (simple.delivery !== 'simple' || texts.length < 2 || simple.postgres !== undefined)
+    return [{ ...step, statement: simple }]
+  return texts.map(({ text }) => ({ ...step, statement: { ...unnamed(simple), sql: text } }))
+}
+
 function inlined(statement: Statement): Statement {
   return statement.params.length === 0 ? statement : delivered(inWords(statement), 'simple')
 }

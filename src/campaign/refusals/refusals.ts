@@ -4,8 +4,7 @@ import type { Evidence, StepRecord } from '../../model/history.js'
 import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
-import { inPlainestWay } from '../../reduce/delivery.js'
-import { splitStatements } from '../../sql/split.js'
+import { asSimpleQueries } from '../../reduce/delivery.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { Trial } from '../../trial/trial.js'
 import { needsOfSteps, needText } from './statement-needs.js'
@@ -173,14 +172,6 @@ function withParts(plan: Plan, parts: readonly (readonly Step[])[]): Plan {
     at: parts.slice(0, client.at).flat().length,
   }))
   return { ...plan, steps, ...(clients && { clients }) }
-}
-
-function asSimpleQueries(step: Step): readonly Step[] {
-  if (step.kind !== 'statement') return []
-  const simple = inPlainestWay(step.statement)
-  const texts = splitStatements(simple.sql)
-  if (simple.delivery !== 'simple' || texts.length < 2) return [{ ...step, statement: simple }]
-  return texts.map(({ text }) => ({ ...step, statement: { ...simple, sql: text } }))
 }
 
 function answerAt(record: StepRecord | undefined, at: number): readonly StepRecord[] {

@@ -19,7 +19,7 @@ import { RAW_BYTES } from '../../../src/report/headline.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 
 /** A query that the reference answers with a column of this type, and the subject never. */
-function hang(sql: string, type: string): CaseDifference {
+function hang(sql: string, type: string, answer?: Outcome): CaseDifference {
   const target = { name: '', version: '', profile: '', address: '', nodes: [] }
   const at = { stepIndex: 0, session: 'a', invokedNs: 0n, completedNs: 0n, status: undefined }
   const history = (outcome: Outcome) => ({
@@ -35,7 +35,7 @@ function hang(sql: string, type: string): CaseDifference {
       features: [],
     },
     reference: history({ kind: 'rows', columns, rows: [['1']] }),
-    subject: history({ kind: 'unknown', reason: 'timeout', detail: '' }),
+    subject: history(answer ?? { kind: 'unknown', reason: 'timeout', detail: '' }),
   }
   const mismatch: Mismatch = {
     kind: 'mismatch',
@@ -546,13 +546,30 @@ test.each([
   expect(added('digest', 'CREATE TABLE t AS SELECT [0];', 'state', RIGHT_ROWS)).toBe(cause)
 })
 
-test('a snapshot that is taken at BEGIN explains no other wrong rows in a transaction', () => {
+test.each([EARLY_SNAPSHOT, 'an earlier BEGIN has no effect'])(
+  '"%s" explains no other wrong rows in a transaction',
+  (known) => {
+    const causes = new Causes()
+    const small = parseCase(`${TABLE} BEGIN;\n-- @session b\nSELECT 0 FROM t;`, 'a.sql')
+    const key = { ...hang('SELECT 0 FROM t', 'INTEGER').key, kind: 'row-count' } as const
+    const ids = [known, undefined, known].map((diagnosis, at) => {
+      const found = { id: `${at}`, case: small, reduction: { minimal: true } }
+      return causes.add({ ...found, status: 'confirmed', attribution: { diagnosis } }, key, key)
+    })
+    expect(ids).toEqual(['0', '1', '0'])
+  },
+)
+
+test('a shared connection explains a session that cannot be opened, and no lost statement', () => {
+  const lost = { kind: 'unknown', reason: 'connection-lost', detail: '' } as const
+  const seen = [{ ...lost, isOpened: false as const }, lost].map((one) =>
+    hang('SELECT 1', 'INTEGER', one),
+  )
   const causes = new Causes()
-  const small = parseCase(`${TABLE} BEGIN;\n-- @session b\nSELECT 0 FROM t;`, 'a.sql')
-  const key = { ...hang('SELECT 0 FROM t', 'INTEGER').key, kind: 'row-count' } as const
-  const ids = [EARLY_SNAPSHOT, undefined, EARLY_SNAPSHOT].map((diagnosis, at) => {
-    const found = { id: `${at}`, case: small, reduction: { minimal: true } }
-    return causes.add({ ...found, status: 'confirmed', attribution: { diagnosis } }, key, key)
-  })
-  expect(ids).toEqual(['0', '1', '0'])
+  const key = { ...hang('FROM t', 'INTEGER').key, kind: 'row-count' } as const
+  const attribution = { diagnosis: 'all sessions share one connection' }
+  const found = { id: 'shared', case: parseCase(`${TABLE} FROM t;`, 'a.sql'), attribution }
+  expect(seen.map((one) => causes.explaining(one))).toEqual([undefined, undefined])
+  causes.add({ ...found, status: 'confirmed' }, key, key)
+  expect(seen.map((one) => causes.explaining(one))).toEqual(['shared', undefined])
 })
