@@ -144,10 +144,8 @@ export class Investigator {
     const isBehind = parts.slice(0, mismatch.stepIndex).some((one) => one.length > 1)
     if (!cause || !isBehind || concurrent || isSureAtOnce(mismatch)) return false
     const trial = await this.tried({ ...plan, steps: parts.flat() })
-    const { all, blockedAt = Infinity } = differencesIn(trial, place.sides.profile)
-    const isReached =
-      blockedAt >= parts.slice(0, (mismatch.stepIndex ?? Infinity) + 1).flat().length
-    if (!isReached || all.some((one) => symptomOf(one.key) === symptomOf(key))) return false
+    const { all } = differencesIn(trial, place.sides.profile)
+    if (all.some((one) => symptomOf(one.key) === symptomOf(key))) return false
     place.again(cause)
     await place.consider(trial)
     return true
