@@ -13,6 +13,7 @@ import {
   differencePatternText,
 } from './difference-pattern.js'
 import { involvedTypes } from './fingerprint.js'
+import { evidenceOf } from './seen-in.js'
 import { culprit } from './signature.js'
 import { usesOf } from './uses.js'
 
@@ -52,9 +53,10 @@ export function differenceKeyOf(
   const pattern = differencePattern(evidence, mismatch, types)
   const { limit, fault } = pattern
   const shows = showsIn(mismatch, evidence, pattern)
-  const formerShows = NAMES_CLASSES.has(mismatch.mismatch)
-    ? differencePatternText(differencePattern(withFormerClasses(evidence), mismatch, types))
-    : shows
+  // With the mismatch itself, the pattern would be read from the answers that are remembered for it.
+  const former = () =>
+    differencePattern(withFormerClasses(evidenceOf(mismatch, evidence)), { ...mismatch }, types)
+  const formerShows = NAMES_CLASSES.has(mismatch.mismatch) ? differencePatternText(former()) : shows
   const text =
     mismatch.stepIndex === undefined
       ? statementsOf(plan)

@@ -3,11 +3,13 @@ import { differential } from '../../../oracles/differential/differential.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { printMatch } from '../../../src/cases/known-match-line.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
+import { differencesIn } from '../../../src/findings/differences.js'
 import {
   type DifferenceKey,
   differenceKeyOf,
 } from '../../../src/findings/identity/difference-key.js'
 import type { Investigation } from '../../../src/findings/investigate/investigate.js'
+import { maskedOracle } from '../../../src/findings/masks/masked-oracle.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import { statementsOf } from '../../../src/model/plan.js'
 import type { MismatchKind } from '../../../src/model/verdict.js'
@@ -182,4 +184,34 @@ test('a slow machine does not turn an accepted difference into a finding', async
   const hurried = await slowly(NOTHING_KNOWN)
   expect(hurried.sighting?.skeleton).not.toBe(unhurried.sighting?.skeleton)
   expect(await slowly(known)).toMatchObject({ seen: ['integers reduced'], unknown: undefined })
+})
+
+/** An error of DuckDB inside of a server's own message. Earlier versions gave it the class of its SQLSTATE. */
+const passesOn: Lie = (sql) => {
+  const message = 'failed to copy data: Catalog Error: no'
+  const error = { kind: 'error', errorClass: 'catalog', sqlstate: 'XX000', message } as const
+  return sql.includes('abs') ? error : undefined
+}
+
+test('a known difference with the error class of an earlier version still applies', async () => {
+  const match = 'kind=outcome skeleton=any shows="error internal where rows was right"'
+  const known = new KnownDifferences([accepted(match, 'old')])
+  const { seen, unknown } = await follow('SELECT abs(1);', passesOn, known)
+  expect([seen, unknown]).toEqual([['old'], undefined])
+})
+
+test('such an error is masked while a later difference is looked into', async () => {
+  const lie = together(
+    passesOn,
+    wrongCells('DOUBLE', () => '7'),
+  )
+  const { reference, honest, settings } = duckdbs
+  const sides = { reference, subject: lyingTarget(honest, lie), profile: duckdb }
+  const { plan } = parseCase('SELECT abs(1);\nSELECT 1::DOUBLE;', 'a.sql')
+  const trial = await tryPlan(plan, sides, [differential], settings)
+  const { all } = differencesIn(trial, duckdb)
+  const verdicts = all.map((one, at) =>
+    maskedOracle(differential, all.slice(0, at), one).judge(trial.evidence, duckdb),
+  )
+  expect(verdicts).toMatchObject([{ mismatch: 'outcome' }, { mismatch: 'value' }])
 })
