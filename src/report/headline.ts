@@ -217,6 +217,8 @@ const WORDS: Readonly<Record<string, Words>> = {
   type: (finding) => {
     const [said = '', types] = changesOf(finding)
     if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
+    if (finding.mismatch.summary.endsWith('lost its precision'))
+      return `columns of type ${listed(types)} are described without their precision${withDelivery(stepOf(finding))}`
     // The smallest case needs the function, so other columns of that type are right.
     if (finding.sighting?.uses?.length)
       return `a column of type ${listed(types)} is described as ${said}${atStatement(finding)}`

@@ -393,3 +393,10 @@ test('an error that needs a setting names it as the driver has sent it', () => {
   const error = { mismatch: 'error-class', summary: 'transaction became internal', stepIndex: 1 }
   expect(headline(error, {}, { steps, ...SMALLEST })).toContain('at ROLLBACK after SET ROLE NONE,')
 })
+
+test('a DECIMAL with the right OID says what it has lost', () => {
+  const lost = { mismatch: 'type', summary: 'column a has another type: it has lost its precision' }
+  expect(headline(lost, {}, { sighting: { shows: 'DECIMAL(9,4) became oid 1700' } })).toBe(
+    'columns of type DECIMAL(9,4) are described without their precision',
+  )
+})
