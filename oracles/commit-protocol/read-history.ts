@@ -72,8 +72,6 @@ class Reader {
   private readonly renewals = new Map<string, number>()
   /** Set if the endpoint reports "no transaction" directly after BEGIN. Its transaction status then proves nothing. */
   private isStatusUntold = false
-  /** Sessions whose last statement had an error that aborts a transaction in DuckDB, although the status says that it is open. */
-  private readonly doubted = new Set<string>()
 
   constructor(private readonly profile: Profile) {}
 
@@ -116,8 +114,6 @@ class Reader {
     else if (kind === 'ROLLBACK') {
       if (outcome.kind === 'done') this.end(session, this.endOf(session, stepIndex, 'rolled-back'))
     } else this.work(said)
-    if (outcome.kind !== 'error') this.doubted.delete(session)
-    else if (said.status === 'T' && !COMPILER.has(outcome.errorClass)) this.doubted.add(session)
   }
 
   private isRepeatable({ sql }: Said): boolean {
@@ -142,7 +138,7 @@ class Reader {
     const because = transaction.failed?.failure
     // Without a status, only an error of DuckDB is known to abort a transaction. The server may have errors of its own.
     const isGuess = this.isStatusUntold && /^(?:internal|other)$/.test(because?.errorClass ?? '')
-    if ((isGuess && tag !== 'ROLLBACK') || (!because && this.doubted.has(session))) {
+    if (isGuess && tag !== 'ROLLBACK') {
       this.end(session, { kind: 'unknown', stepIndex })
       return
     }

@@ -23,6 +23,7 @@ import {
   maskRepeats,
   withoutName,
 } from './masks/mask-difference.js'
+import { isSureAtOnce } from './unanswered.js'
 
 /** One difference of a trial, by itself. */
 export interface CaseDifference {
@@ -54,11 +55,20 @@ export function differencesIn(
   profile: Profile,
   known = new KnownDifferences([]),
 ): CaseDifferences {
-  const all: CaseDifference[] = []
+  const found: CaseDifference[] = []
   let blockedAt: number | undefined
   const verdicts = trial.verdicts.toSorted((one, other) => turnOf(one) - turnOf(other))
-  for (const { oracle, verdict } of verdicts)
-    blockedAt ??= new Search(oracle, { profile, known, all, asRun: trial.evidence }).from(verdict)
+  for (const { oracle, verdict } of verdicts) {
+    if (blockedAt !== undefined && oracle.judgesSubjectAlone) continue
+    const search = new Search(oracle, { profile, known, all: found, asRun: trial.evidence })
+    blockedAt = search.from(verdict, blockedAt) ?? blockedAt
+  }
+  // A broken promise may follow from what only the comparison shows, at an earlier step.
+  const mayFollow = ({ oracle, mismatch }: CaseDifference) =>
+    oracle.judgesSubjectAlone &&
+    !isSureAtOnce(mismatch) &&
+    (mismatch.stepIndex ?? 0) > (blockedAt ?? Infinity)
+  const all = found.filter((one) => !mayFollow(one))
   if (!all.some(({ mismatch }) => isOutage(mismatch))) return { all, blockedAt }
   // After an outage no statement is answered and every client stalls. The server's own report says most about it.
   const cause = all.find(({ key }) => key.kind === 'server-report') ?? all[0]
@@ -107,12 +117,12 @@ class Search {
     this.before = [...options.all]
   }
 
-  /** Gives the step after which nothing is judged. */
-  from(verdict: Verdict): number | undefined {
+  /** Searches the steps before `end`. Gives the step after which nothing is judged. */
+  from(verdict: Verdict, end: number | undefined): number | undefined {
     let evidence = this.options.asRun
     for (let next = verdict; ; next = this.judge(evidence)) {
       const [mismatch] = mismatchesIn(next)
-      if (!mismatch) return undefined
+      if (!mismatch || (end !== undefined && (mismatch.stepIndex ?? end) >= end)) return undefined
       const elsewhere = this.seenByOthers(evidence, mismatch)
       if (elsewhere) {
         evidence = elsewhere

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
+import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
+import { differential } from '../../oracles/differential/differential.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
@@ -9,7 +11,7 @@ import { differencesIn } from '../../src/findings/differences.js'
 import { findingEvents } from '../../src/findings/finding-events.js'
 import { findingOf } from '../../src/findings/investigate/finding.js'
 import { lookIntoCase } from '../../src/findings/whole-case.js'
-import { tryPlan } from '../../src/trial/trial.js'
+import { judged, tryPlan } from '../../src/trial/trial.js'
 import { FROM, Recorded } from '../unit/findings/recorded.js'
 
 let mutants: MutantSides
@@ -173,3 +175,14 @@ test.each([
     expect((await lookedInto(mutant, `${plain}\n${whole}`)).causes).toBe(1)
   },
 )
+
+test('a wrong status is the difference, and not the COMMIT that seems wrong after it', async () => {
+  const text = 'BEGIN;\nFROM no_such_table;\nCOMMIT;'
+  const { trial, sides } = await tried('status-failed-after-compile-error', text)
+  const { verdicts } = judged(trial.evidence, sides, [commitProtocol, differential])
+  expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(['mismatch', 'mismatch'])
+  for (const ordered of [verdicts, verdicts.toReversed()]) {
+    const found = differencesIn({ ...trial, verdicts: ordered }, sides.profile)
+    expect(found).toMatchObject({ all: [{ key: { kind: 'status' } }], blockedAt: 1 })
+  }
+})

@@ -136,16 +136,6 @@ describe('a history as it should be', () => {
         ['a', LATEST, newest(1), 'I'],
       ],
     ],
-    [
-      'a second attempt after an error, where only the status is wrong',
-      [
-        ['a', BEGIN],
-        ['a', batch(1)],
-        ['a', 'INSERT INTO t VALUES (1)', refused(), 'T'],
-        ['a', 'COMMIT'],
-        ['a', batch(1), undefined, 'I'],
-      ],
-    ],
     ['nothing about a catalog', [['a', 'SELECT 1']]],
   ])('%s', (_, lines) => {
     expect(judge(lines)).toBe('agree')
