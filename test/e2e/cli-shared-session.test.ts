@@ -102,7 +102,7 @@ test.each(MANNERS)(
 test('each run of one process sets back the settings that it has found', TIMEOUT, async () => {
   const server = await sharedServer('reports errors')
   const place = newPlace()
-  writeFileSync(join(place.folder, 'one.sql'), 'SELECT 1;\n')
+  writeFileSync(join(place.folder, 'one.sql'), "SET TimeZone = 'America/Lima';\n")
   for (const setup of [
     'SELECT 1',
     "CREATE SCHEMA sales; SET search_path = 'sales'",

@@ -79,7 +79,7 @@ export function forgetSettings(node: Node): void {
 
 /** Sets back what a new client finds of goldeneye's settings, where all clients share them. The time zone is needed until the end. */
 export async function restoreSettings(node: Node, isEnd: boolean): Promise<void> {
-  const { path, zone = 'UTC' } = FOUND.get(node) ?? {}
+  const { path, zone } = FOUND.get(node) ?? {}
   if (path === undefined) return
   await onNewLink(node.settings, async (link) => {
     const ask: Ask = (sql) => link.query(sql, LIMITS)
@@ -87,7 +87,7 @@ export async function restoreSettings(node: Node, isEnd: boolean): Promise<void>
     // DuckDB moves a session to `main` when its current schema is dropped.
     if (isOwn(now) || (now === 'main' && path !== now))
       await ask(`SET search_path = ${quoteString(path)}`)
-    if (isEnd && zone !== 'UTC' && (await settingOf('TimeZone', ask)) === 'UTC')
+    if (isEnd && zone && (await settingOf('TimeZone', ask)) !== zone)
       await ask(`SET TimeZone = ${quoteString(zone)}`)
   })
 }
