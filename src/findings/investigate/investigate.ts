@@ -1,5 +1,5 @@
 import type { Case } from '../../model/case.js'
-import type { CaseId, Plan } from '../../model/plan.js'
+import { type CaseId, type Plan, statementsOf } from '../../model/plan.js'
 import type { Mismatch, Oracle } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -36,6 +36,9 @@ import { upToMismatch } from './up-to-mismatch.js'
 
 /** How often a confirmation is started at most. It is repeated where a process died in the middle of it. */
 const CONFIRM_SERIES_MAX = 3
+
+/** Fewer hangs of `SELECT 1` may be chance. */
+const HANGS_IN_A_ROW = 4
 
 export interface Investigation {
   readonly settings: TrialSettings
@@ -185,11 +188,14 @@ async function inSimplest(
     const counts = { executions, recalled: 0, runs: executions }
     const reduction = { ...counts, case: { ...original, plan }, minimal: true, mattered: [] }
     const tiers = { reference: 0, subject: executions }
-    let runs = mismatch.mismatch === 'hang' ? { ...first, seen: 1, of: tries } : first
-    // A hang at the first try may be chance.
+    const isOfAny = mismatch.mismatch === 'hang' && statementsOf(plan)[0]?.sql === 'SELECT 1'
+    let runs = isOfAny ? { ...first, seen: 1, of: tries } : first
     const again = () => countRuns(plan, signature, sides, { ...all, oracles, times: 1 })
-    const more = runs !== first && tries === 1 && (await unlessCutShort(again))
-    if (more) runs = together(runs, more)
+    while (isOfAny && runs.seen === runs.of && runs.of < HANGS_IN_A_ROW) {
+      const more = await unlessCutShort(again)
+      if (!more) break
+      runs = together(runs, more)
+    }
     return { reduction, tiers, runs, shown, oracle }
   }
   const runs = isSure

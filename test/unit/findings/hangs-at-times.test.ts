@@ -57,6 +57,7 @@ test.each([
   ['is not confirmed', [1, 12]],
   ['is confirmed by chance', [1, 2, 12]],
   ['comes at the first SELECT 1, too', [1, 2, 3]],
+  ['is not confirmed and comes twice at SELECT 1', [1, 5, 6]],
 ])('a hang of any query at times, which %s, is flaky and blamed on no value', async (_, counts) => {
   const text = 'SELECT i::DOUBLE FROM range(30) AS r(i);'
   const found = await findingsOf(
