@@ -263,7 +263,7 @@ function withoutEffect(
   { mismatch, stepIndex }: Mismatch,
 ): readonly Hypothesis[] {
   // A tag or the state of a transaction says nothing of what the statements before it have done.
-  if (!isOfRows(mismatch) && mismatch !== 'outcome' && mismatch !== 'error-class') return []
+  if (!isOfRows(mismatch) && !['outcome', 'error-class', 'type'].includes(mismatch)) return []
   const acting = plan.steps.slice(0, stepIndex).flatMap((step, at) => {
     if (step.kind !== 'statement') return []
     const { sql } = step.statement

@@ -1,5 +1,5 @@
 import type { Case } from '../../model/case.js'
-import { gravityOf } from '../../model/gravity.js'
+import { gravityOf, isOfRows } from '../../model/gravity.js'
 import type { History } from '../../model/history.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
@@ -110,8 +110,8 @@ function refusal(
   { signature, original }: CandidateSettings,
 ): string | undefined {
   if (isAbsent(reference.target)) return undefined
-  const isOfRows = gravityOf(signature.mismatch) === gravityOf('value')
-  if (isOfRows && listsWholeServer(plan) && !listsWholeServer(original.plan))
+  const isOfValues = gravityOf(signature.mismatch) === gravityOf('value')
+  if (isOfValues && listsWholeServer(plan) && !listsWholeServer(original.plan))
     return 'it lists what else the server has'
   if (deallocatesNothing(plan) && !deallocatesNothing(original.plan)) return 'nothing is prepared'
   if (signature.mismatch === 'order' && isOrdered(original.plan) && !isOrdered(plan))
@@ -134,8 +134,13 @@ async function askSubject(
     const side = { scope: settings.nextScope(), settings, oracles, isAlone }
     const subject = await execute(plan, sides.subject, { ...side, profile: undefined })
     const followed = await settled({ plan, reference, subject }, sides, { settings, oracles })
-    const repeated = await asRepeated(followed.evidence, sides, { settings, oracles })
-    const trial = judged(repeated, sides, oracles)
+    let trial = judged(followed.evidence, sides, oracles)
+    // A candidate may keep a value of the clock that its original rolls back or only counts.
+    const isDoubted = !isAlone && isOfRows(signature.mismatch) && showsAgain(trial, signature)
+    if (settings.repeatsReference || isDoubted) {
+      const twice = { settings: { ...settings, repeatsReference: true }, oracles }
+      trial = judged(await asRepeated(followed.evidence, sides, twice), sides, oracles)
+    }
     const mismatch = showsAgain(trial, signature)
     if (mismatch) return { trial, mismatch }
     if (attempt >= attempts()) return { instead: describeOutcomeOf(trial) }

@@ -144,3 +144,16 @@ test('raw bytes are one cause, whichever they begin with', async () => {
   )
   expect((await lookedInto(text, lie)).causes).toBe(1)
 })
+
+test('a reduction keeps the ROLLBACK without which only the clock differs', async () => {
+  const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
+  const text = 'CREATE TABLE t (c TIMESTAMPTZ);\nBEGIN;\nINSERT INTO t VALUES (now());\nROLLBACK;'
+  const { cases } = await lookedInto(text, HONEST, commits, [differential, state])
+  expect(cases).toEqual([expect.stringContaining('ROLLBACK')])
+})
+
+test('a SET without effect is one cause of a wrong type and a wrong value', async () => {
+  const ignores = mistakenTarget(two.honest, (sql) => sql.replace(/true/, 'false'))
+  const text = 'SET integer_division = true;\nSELECT 7 / 2;'
+  expect((await lookedInto(text, HONEST, ignores)).causes).toBe(1)
+})
