@@ -271,6 +271,8 @@ function withoutEffect(
     const isIdle = kind === 'BEGIN' && subject.records[at]?.status === 'I'
     // An end state names the object that differs, which says more than that its statement has no effect.
     const isTried = stepIndex === undefined ? isIdle : !OF_ROWS.test(kind)
+    // A stale plan gives the old type, too, although the ALTER has had its effect.
+    if (mismatch === 'type' && kind !== 'SET') return []
     return isTried ? { at, session: step.session, sql, kind, isIdle } : []
   })
   return acting
