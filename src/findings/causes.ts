@@ -127,7 +127,7 @@ export class Causes {
    */
   add(finding: FoundCase, first: DifferenceKey, key: DifferenceKey): string {
     const { diagnosis } = finding.attribution ?? {}
-    // Many faults give a plain query wrong rows. A run can show whether it is this one, so no likeness may stand in for that.
+    // Many faults give a plain query wrong rows. So only the same diagnosis joins such findings, and their features do not.
     const isOfHistory = isOfRows(key.kind) && finding.case.plan.steps.length > 1
     if (staleCause(diagnosis) || (diagnosis && isOfHistory && !NOT_IMITATED.includes(diagnosis))) {
       const id = this.diagnosed(diagnosis) ?? finding.id

@@ -63,7 +63,7 @@ export function differencesIn(
     const search = new Search(oracle, { profile, known, all: found, asRun: trial.evidence })
     blockedAt = search.from(verdict, blockedAt) ?? blockedAt
   }
-  // A broken promise may follow from what only the comparison shows, at an earlier step.
+  // An oracle without the reference may report a consequence of a difference at an earlier step.
   const mayFollow = ({ oracle, mismatch }: CaseDifference) =>
     oracle.judgesSubjectAlone &&
     !isSureAtOnce(mismatch) &&

@@ -41,7 +41,7 @@ export async function lookIntoCase(
         : lookInto(await tryPlan(rest, sides, options.oracles, findings.settings)),
     )
     await findings.end()
-    // An oracle that a missing answer has kept from judging has judged the rest.
+    // A missing answer makes a verdict inconclusive. It counts as agreed if the rest of the case agrees.
     const verdicts = first.trial.verdicts.map((one) => {
       const later = whole.trial.verdicts.find(({ oracle }) => oracle === one.oracle)
       return one.verdict.kind === 'inconclusive' && later?.verdict.kind === 'agree' ? later : one

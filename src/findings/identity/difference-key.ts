@@ -53,7 +53,7 @@ export function differenceKeyOf(
   const pattern = differencePattern(evidence, mismatch, types)
   const { limit, fault } = pattern
   const shows = showsIn(mismatch, evidence, pattern)
-  // With the mismatch itself, the pattern would be read from the answers that are remembered for it.
+  // The mismatch is copied, because for the original `differencePattern` would use the remembered answers.
   const former = () =>
     differencePattern(withFormerClasses(evidenceOf(mismatch, evidence)), { ...mismatch }, types)
   const formerShows = NAMES_CLASSES.has(mismatch.mismatch) ? differencePatternText(former()) : shows
