@@ -1,5 +1,5 @@
+import { causeOf } from '../model/diagnoses.js'
 import type { KnownMatch } from '../model/known.js'
-import { staleCause } from '../model/stale.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../model/verdict.js'
 import { splitAtCommas } from '../sql/brackets.js'
 import { tokenize } from '../sql/lexer.js'
@@ -18,7 +18,7 @@ export function readMatch(text: string): KnownMatch | undefined {
   const skeleton = pairs?.get('skeleton')?.trim()
   if (!pairs || !kinds || skeleton === undefined) return undefined
   const { kind: _, types, uses, ...texts } = Object.fromEntries(pairs)
-  if (texts.cause !== staleCause(texts.cause)) return undefined
+  if (texts.cause !== causeOf(texts.cause)) return undefined
   // A difference of many clients has no statement.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
   if (isAny && !texts.change && !uses && !texts.shows) return undefined

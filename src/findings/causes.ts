@@ -1,8 +1,7 @@
+import { causeOf } from '../model/diagnoses.js'
 import { isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
-import { staleCause } from '../model/stale.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
-import { UNSENT } from './attribution/votes.js'
 import type { CaseDifference } from './differences.js'
 import {
   featuresOfCase,
@@ -25,7 +24,6 @@ import {
   BETWEEN_SESSIONS,
   behindClientsOf,
   computedOf,
-  diagnosedOf,
   divergenceOf,
   errorOf,
   errorsOf,
@@ -33,7 +31,6 @@ import {
   faultsOf,
   isOfStored,
   isUnsent,
-  LEAVES_OUT,
   type Look,
   mannerOf,
   OF_CONNECTIONS,
@@ -70,14 +67,14 @@ const FLEETING: Features = new Set(['fleeting'])
 /** A wrong result makes a cast or a function around it fail, or changes the digest of right rows. */
 const COMPUTES_WRONG = 'computes wrong'
 const ANY_WRITE = 'any write'
-const ANY_DIAGNOSIS = 'any diagnosis'
-const NOT_IMITATED = [UNSENT, RIGHT_ROWS]
 
 /**
  * What a run has found so far, so that each cause is looked into and reported once. A cause is a few rules, which all say the
  * same thing: it explains a difference that has this look, in statements that have these features.
  */
 export class Causes {
+  /** Whether any finding has named its fault. */
+  hasDiagnosis = false
   private readonly rules = new Map<string, { readonly id: string; readonly needs: Features }[]>()
   private readonly inARow = new Map<string, { readonly id: string; readonly times: number }>()
 
@@ -106,14 +103,9 @@ export class Causes {
     return id
   }
 
-  /** The cause with this diagnosis; without one, the first that has any. */
-  diagnosed(diagnosis = ANY_DIAGNOSIS): string | undefined {
-    return this.find([diagnosedOf(diagnosis)], () => NOTHING)
-  }
-
-  /** The cause for which not all statements of a text are answered. */
-  get leavingOut(): string | undefined {
-    return this.find([LEAVES_OUT], () => NOTHING)
+  /** The cause with this diagnosis. */
+  diagnosed(diagnosis: string): string | undefined {
+    return this.find([causeOf(diagnosis)], () => NOTHING)
   }
 
   /** A cause that comes and goes, and that any such difference of this family will be counted under. */
@@ -126,18 +118,19 @@ export class Causes {
    * cause, which is its own where no earlier finding has the same.
    */
   add(finding: FoundCase, first: DifferenceKey, key: DifferenceKey): string {
-    const { diagnosis } = finding.attribution ?? {}
+    const diagnosis = causeOf(finding.attribution?.diagnosis)
+    this.hasDiagnosis ||= diagnosis !== undefined
     // Many faults give a plain query wrong rows. So only the same diagnosis joins such findings, and their features do not.
     const isOfHistory = isOfRows(key.kind) && finding.case.plan.steps.length > 1
-    if (staleCause(diagnosis) || (diagnosis && isOfHistory && !NOT_IMITATED.includes(diagnosis))) {
+    if (diagnosis && isOfHistory) {
       const id = this.diagnosed(diagnosis) ?? finding.id
-      this.explain(id, [diagnosedOf(diagnosis), !staleCause(diagnosis) && ANY_DIAGNOSIS])
+      this.explain(id, [diagnosis])
       return id
     }
     const traits = traitsOf(finding, key)
     const alike = alikeOf(first)
     const same = this.sameAs(traits)
-    const upstream = same === undefined ? this.behind(traits, first) : undefined
+    const upstream = same === undefined && !diagnosis ? this.behind(traits, first) : undefined
     const id = same ?? upstream ?? finding.id
     const isCounted = upstream === undefined && !isUnsent(finding.case.plan, key)
     const isUsual = this.count(alike, id, isCounted) >= SAME_IN_A_ROW
@@ -204,8 +197,7 @@ export class Causes {
       !key.uses?.length && alwaysOf(key),
     ])
     // A later finding of a cause may show a second fault as well.
-    if (isFirst)
-      this.explain(id, [...faults, computed, finding.attribution?.diagnosis && ANY_DIAGNOSIS])
+    if (isFirst) this.explain(id, [...faults, computed])
     if (!isOnlyBehind) {
       // How a type is sent says nothing of lost rows, or of the other columns of a row.
       if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)

@@ -24,7 +24,12 @@ import { storyOf } from './investigate/concurrent-excerpt.js'
 import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
-import { Investigator, type InvestigatorPlace, type WrongWrite } from './investigator.js'
+import {
+  type Cause,
+  Investigator,
+  type InvestigatorPlace,
+  type WrongWrite,
+} from './investigator.js'
 import { firstLate, lateAnswers } from './late-answers.js'
 import { errorOf, mayFollowWrite } from './looks.js'
 import { Losses } from './losses.js'
@@ -274,9 +279,19 @@ export class Findings {
     }
   }
 
-  private again(cause: string, waiting: WaitingDifference, isConsequence = false): void {
-    for (const one of [waiting, ...(waiting.alike ?? [])])
-      this.record.again(cause, { ...one, isConsequence })
+  private again(
+    cause: Cause,
+    waiting: Omit<WaitingDifference, 'others'>,
+    isConsequence = false,
+  ): void {
+    for (const one of [waiting, ...(waiting.alike ?? [])]) {
+      if (typeof cause === 'string') this.record.again(cause, { ...one, isConsequence })
+      else {
+        // One text for all statements, so that `known check` does not call the known difference too broad.
+        const shows = cause.known.match.cause ?? 'wrong rows'
+        this.record.accepted({ ...occurrenceOf(cause, one.difference.key, true), shows }, one.from)
+      }
+    }
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {
@@ -320,20 +335,17 @@ export class Findings {
 
   /** Logs the wrong rows after a wrong write, and the wrong end state, under their cause, so that `known add` accepts these answers, too. */
   private follows(
-    cause: WrongWrite['cause'],
+    cause: Cause,
     seen: Pick<SeenDifference, 'trial' | 'from'>,
     fromStep: number,
   ): void {
-    const { trial, from } = seen
+    const { trial } = seen
     const verdicts = trial.verdicts.filter(({ oracle }) => oracle.readsState)
     const all = [trial, { ...trial, verdicts }].flatMap((one) => this.differencesIn(one).all)
     for (const difference of all) {
       const { known, key, mismatch } = difference
       if (known || !mayFollowWrite(key) || (mismatch.stepIndex ?? fromStep) < fromStep) continue
-      if (typeof cause === 'string')
-        this.record.again(cause, { ...seen, difference, isConsequence: true })
-      // One text for all queries, so that `known check` does not call the known difference too broad.
-      else this.record.accepted({ ...occurrenceOf(cause, key, true), shows: 'wrong rows' }, from)
+      this.again(cause, { ...seen, difference }, true)
     }
     this.queue.forget(seen, fromStep)
   }

@@ -1,6 +1,6 @@
+import { causeOf } from '../model/diagnoses.js'
 import { gravityOf } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
-import { asSimpleQueries } from '../reduce/delivery.js'
 import { elsewhereText } from '../report/findings.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
@@ -9,8 +9,7 @@ import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
 import { imitatedFault } from './attribution/diagnosis.js'
 import type { Causes } from './causes.js'
-import { type CaseDifference, differencesIn } from './differences.js'
-import { symptomOf } from './identity/difference-key.js'
+import type { CaseDifference } from './differences.js'
 import { WriteKind } from './identity/write-kind.js'
 import type { MismatchTrial } from './investigate/candidates.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
@@ -43,9 +42,12 @@ import { isSureAtOnce } from './unanswered.js'
  */
 const PATIENCE_FOR_KNOWN = 5
 
-/** Writes that leave wrong rows, which later statements only show. `cause` is the id of their finding, or what accepts them. */
+/** The id of a finding, or the known difference that accepts it. */
+export type Cause = string | KnownCase
+
+/** Writes that leave wrong rows, which later statements only show. */
 export interface WrongWrite {
-  readonly cause: string | KnownCase
+  readonly cause: Cause
   readonly kind: WriteKind
 }
 
@@ -57,7 +59,7 @@ export interface InvestigatorPlace {
   /** The investigator adds those that it finds. */
   readonly writes: WrongWrite[]
   /** The questions that were asked, each with its cause; undefined where the answers were right. */
-  readonly stale: Map<Staleness, WrongWrite['cause'] | undefined>
+  readonly stale: Map<Staleness, Cause | undefined>
   /** The case that a finding names as its origin. */
   readonly origin: CaseId | undefined
   /** Takes a further trial of the case, with whatever it shows. */
@@ -65,9 +67,9 @@ export interface InvestigatorPlace {
   /** Whether all that a further trial shows is accepted or explained. */
   readonly recognises: (trial: Trial) => boolean
   /** Counts the difference with its cause. */
-  readonly again: (cause: string) => void
+  readonly again: (cause: Cause) => void
   /** Counts the wrong rows of a trial, from a step on, with the cause that has left them. */
-  readonly follows: (cause: WrongWrite['cause'], trial: Trial, fromStep: number) => void
+  readonly follows: (cause: Cause, trial: Trial, fromStep: number) => void
   /** Reports the difference as it was seen, beside its cause. */
   readonly tell: (cause: string, told: Finding) => void
   /** Takes the result. Gives the id of its cause, where it is a finding that may explain others. */
@@ -84,7 +86,8 @@ export class Investigator {
     investigation: Investigation,
   ) {
     const isBriefIfFlaky = place.causes.fleeting(waiting.difference.key) !== undefined
-    const isExplained = (one: CaseDifference) => place.causes.explaining(one) !== undefined
+    const isExplained = (one: CaseDifference) =>
+      (place.known.find(one.key) ?? place.causes.explaining(one)) !== undefined
     const all = repeating({ ...investigation, isBriefIfFlaky, isExplained }, waiting.trial)
     this.investigation = withShortTimeout(this.found, all)
   }
@@ -93,7 +96,6 @@ export class Investigator {
     const { place, found, investigation } = this
     const diagnosed = await this.reached(() => this.diagnosedCause())
     if (diagnosed) return place.again(diagnosed)
-    if (await this.reached(() => this.isBehindBatch())) return
     for (const one of STALENESSES) if (await this.reached(() => this.isStale(one))) return
     const inTurn = () => this.reached(() => oneAfterAnother(found, place.sides, investigation))
     const apart = await inTurn()
@@ -113,11 +115,11 @@ export class Investigator {
   }
 
   /** A known cause with whose fault the reference gives the same wrong answer. Then the case need not be reduced. */
-  private async diagnosedCause(): Promise<string | undefined> {
-    const { causes, sides } = this.place
+  private async diagnosedCause(): Promise<Cause | undefined> {
+    const { causes, known, sides } = this.place
     const { evidence, mismatch, oracle } = this.waiting.difference
-    const isOfAnswer = mismatch.stepIndex !== undefined && !isSureAtOnce(mismatch)
-    if (!causes.diagnosed() || !isOfAnswer || evidence.concurrent || oracle.judgesSubjectAlone)
+    const isAny = causes.hasDiagnosis || known.hasDiagnosis
+    if (!isAny || isSureAtOnce(mismatch) || evidence.concurrent || oracle.judgesSubjectAlone)
       return undefined
     const found = upToMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
     // The status shows whether a BEGIN had an effect, so it must not be masked.
@@ -125,30 +127,10 @@ export class Investigator {
     const asRun = this.waiting.trial.evidence.subject.records
     const records = subject.records.map((one, at) => ({ ...one, status: asRun[at]?.status }))
     const trial = { evidence: { ...rest, subject: { ...subject, records } }, verdicts: [] }
-    const isKnown = (one: string) => causes.diagnosed(one) !== undefined
+    const diagnosed = (one: string) => known.diagnosed(one) ?? causes.diagnosed(one)
+    const isKnown = (one: string) => diagnosed(one) !== undefined
     const diagnosis = await imitatedFault({ ...found, trial }, sides, this.investigation, isKnown)
-    return diagnosis && causes.diagnosed(diagnosis)
-  }
-
-  /** Counts the difference with a known fault that leaves out statements of a text, if it is gone once each is sent alone. */
-  private async isBehindBatch(): Promise<boolean> {
-    const { place, waiting } = this
-    const { key, mismatch } = waiting.difference
-    const { plan, concurrent } = waiting.trial.evidence
-    const cause = place.causes.leavingOut
-    const parts = plan.steps.map((step) =>
-      step.kind === 'statement' && step.statement.delivery === 'simple'
-        ? asSimpleQueries(step)
-        : [step],
-    )
-    const isBehind = parts.slice(0, mismatch.stepIndex).some((one) => one.length > 1)
-    if (!cause || !isBehind || concurrent || isSureAtOnce(mismatch)) return false
-    const trial = await this.tried({ ...plan, steps: parts.flat() })
-    const { all } = differencesIn(trial, place.sides.profile)
-    if (all.some((one) => symptomOf(one.key) === symptomOf(key))) return false
-    place.again(cause)
-    await place.consider(trial)
-    return true
+    return diagnosis && diagnosed(diagnosis)
   }
 
   private async investigated(): Promise<InvestigationResult> {
@@ -265,6 +247,8 @@ export class Investigator {
     if (!write) return
     const isMinimal = reduction?.minimal === true
     const kind = new WriteKind(finding.case.plan, write.stepIndex, isMinimal)
+    // A diagnosis says more than a plain write, which must not stand for other writes that are lost.
+    if (causeOf(attribution?.diagnosis) && !kind.isTelling) return
     // What a baseline shows as well must not explain what a change has broken in other cases.
     if (!elsewhereText({ ...attribution })) place.writes.push({ cause, kind })
     // The answers of a smallest case are equal for many faults, so they are logged only where `known add` cannot name the write.

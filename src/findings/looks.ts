@@ -1,13 +1,12 @@
 import { CLOSES_ALL } from '../judge/outage.js'
+import { causeOf, DIAGNOSES } from '../model/diagnoses.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
-import { STALE } from '../model/stale.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import { RAW_BYTES } from '../report/headline.js'
 import { isOfOneValue } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
-import { CONNECTION_FAULTS } from './attribution/connection-faults.js'
-import { EXECUTED_TWICE } from './attribution/diagnosis.js'
+import { statementKind } from '../sql/statement-kind.js'
 import { UNSENT } from './attribution/votes.js'
 import {
   constantFault,
@@ -52,7 +51,7 @@ export function upstreamOf(
   ]
 }
 
-export const LEAVES_OUT = constantFault({ kind: 'outcome', shows: 'nothing where done was right' })
+const LEAVES_OUT = constantFault({ kind: 'outcome', shows: 'nothing where done was right' })
 export const STORES_WRONG = 'stores wrong rows or definitions'
 
 /** Whether it is an error that depends on what is stored. One of a parser or of a missing feature does not. */
@@ -148,22 +147,21 @@ export const UNREDUCED = 'unreduced'
 
 /** What the server does wrong, as far as a smallest case says more than its features. */
 export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
-  const isNotBegun = key.shows === NOT_BEGUN && plan.steps.length === 1
   return [
-    diagnosis === UNSENT ? unsent(plan, key) : diagnosedOf(diagnosis),
+    diagnosis === UNSENT ? unsent(plan, key) : (causeOf(diagnosis) ?? diagnosis),
     // A server decides in one place whether a statement has a result.
     key.shows === 'done where rows was right' && key.shows,
-    isNotBegun && 'an earlier BEGIN has no effect',
+    plan.steps.length === 1 && signOf(key),
     ...valueFaults(plan, key),
     ...specialValuesOf(plan, key),
   ]
 }
 
-export function diagnosedOf(diagnosis: string | undefined): Look {
-  return diagnosis?.replace('START TRANSACTION', 'BEGIN').replace(/RESET|SET search_path/, 'SET')
+/** The diagnosis that explains a difference, although the difference does not prove it. */
+export function signOf({ shows, skeleton }: DifferenceKey): string | undefined {
+  const isNotBegun = shows === 'T (open) became I (idle)' && statementKind(skeleton) === 'BEGIN'
+  return isNotBegun ? 'an earlier BEGIN has no effect' : undefined
 }
-
-const NOT_BEGUN = 'T (open) became I (idle)'
 
 /**
  * Where one session disturbs another even in turns, or none has a connection of its own, clients at once may read anything. That
@@ -176,14 +174,14 @@ export function behindClientsOf({ clients }: Plan, key: DifferenceKey): readonly
     isOfAnyStatement(key) ||
     AFTER_FAULT.test(key.shows)
   if (!clients) return []
-  const twice = key.kind === 'double-commit' && EXECUTED_TWICE
+  const twice = key.kind === 'double-commit' && DIAGNOSES.executedTwice
   if (isOwn && key.shows !== CLOSES_ALL) return [twice]
   const ofContents = familyOf(key) === OF_CONTENTS && BETWEEN_SESSIONS
   const isOfRead = key.kind === 'stale-read' || gravityOf(key.kind) === gravityOf('value')
-  return [twice, isOfRead && STALE.node, ofContents, ...OF_CONNECTIONS]
+  return [twice, isOfRead && DIAGNOSES.node, ofContents, ...OF_CONNECTIONS]
 }
 
-export const OF_CONNECTIONS = CONNECTION_FAULTS.map(({ diagnosis }) => diagnosis)
+export const OF_CONNECTIONS = [DIAGNOSES.sharedConnection, DIAGNOSES.newConnection]
 const AFTER_FAULT = /^\S+ after /
 
 export const BETWEEN_SESSIONS = 'wrong rows that need two sessions'

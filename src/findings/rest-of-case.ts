@@ -1,9 +1,10 @@
 import type { Evidence } from '../model/history.js'
-import { isTimeout } from '../model/outcome.js'
+import { isSuccess, isTimeout } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
-import { inPlainestWay } from '../reduce/delivery.js'
+import { asSimpleQueries, inPlainestWay } from '../reduce/delivery.js'
 import { isRead } from '../sql/statement-kind.js'
 import { type Trial, withMismatchesOf } from '../trial/trial.js'
+import { lacksAnswers } from './masks/mask-difference.js'
 
 /** A trial as it was judged, and the step after which everything may follow from a difference. */
 export interface JudgedPart {
@@ -46,10 +47,8 @@ export interface RestOfCase {
  * The rest of a case behind a difference from which everything after it may follow. The statement is sent in the plainest way, or
  * left out if it was sent like that; so are the queries before it, which changed nothing. Undefined where nothing is left to run.
  */
-export function restOfCase(
-  { plan, concurrent, subject }: Evidence,
-  blockedAt: number,
-): RestOfCase | undefined {
+export function restOfCase(evidence: Evidence, blockedAt: number): RestOfCase | undefined {
+  const { plan, concurrent, subject } = evidence
   const step = plan.steps[blockedAt]
   if (concurrent || plan.clients || !step) return undefined
   const plain = plainly(step)
@@ -61,7 +60,13 @@ export function restOfCase(
     (index < blockedAt || (hung && one.statement.same === hung)) &&
     isRead(one.statement.sql)
   const done = new Set(plan.steps.flatMap((one, index) => (isDone(one, index) ? [index] : [])))
+  // Every later text of several statements would end another part.
+  const isSplit =
+    isBatch(step) &&
+    lacksAnswers(evidence, blockedAt) &&
+    subject.records[blockedAt]?.outcomes.every(isSuccess)
   const steps = plan.steps.flatMap((one, index) => {
+    if (isSplit && index >= blockedAt && isBatch(one)) return asSimpleQueries(one)
     if (index === blockedAt) return plain ?? []
     return done.has(index) ? [] : [one]
   })
@@ -76,4 +81,9 @@ function plainly(step: Step): Step | undefined {
   return JSON.stringify(statement) === JSON.stringify(step.statement)
     ? undefined
     : { ...step, statement }
+}
+
+function isBatch(step: Step): boolean {
+  const isSimple = step.kind === 'statement' && step.statement.delivery === 'simple'
+  return isSimple && asSimpleQueries(step).length > 1
 }

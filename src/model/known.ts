@@ -45,6 +45,6 @@ export interface KnownMatch {
    * such a write. Its other properties serve `known check` alone.
    */
   readonly after?: string
-  /** One of STALE. The match then covers what a run shows to have this cause, and its other properties serve `known check` alone. */
+  /** A diagnosis (diagnoses.ts). The match covers what a run shows to have this cause; of wrong rows after several steps, nothing else. */
   readonly cause?: string
 }

@@ -1,6 +1,6 @@
 import { aroundChange, clip } from '../model/clip.js'
+import { staleCause } from '../model/diagnoses.js'
 import { UNFINISHED } from '../model/outcome.js'
-import { staleCause } from '../model/stale.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { isOfOneValue } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'

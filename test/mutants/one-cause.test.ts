@@ -6,11 +6,11 @@ import { differential } from '../../oracles/differential/differential.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
-import { EXECUTED_TWICE } from '../../src/findings/attribution/diagnosis.js'
 import { differencesIn } from '../../src/findings/differences.js'
 import { findingEvents } from '../../src/findings/finding-events.js'
 import { findingOf } from '../../src/findings/investigate/finding.js'
 import { lookIntoCase } from '../../src/findings/whole-case.js'
+import { DIAGNOSES } from '../../src/model/diagnoses.js'
 import { judged, tryPlan } from '../../src/trial/trial.js'
 import { FROM, Recorded } from '../unit/findings/recorded.js'
 
@@ -49,7 +49,7 @@ INSERT INTO t VALUES (2, '') RETURNING k;
 UPDATE t SET v = v || 'a' RETURNING v;`
   expect(await lookedInto('describe-executes', text)).toMatchObject({
     causes: 1,
-    diagnoses: [EXECUTED_TWICE],
+    diagnoses: [DIAGNOSES.executedTwice],
   })
 })
 

@@ -1,11 +1,13 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
+import { causeOf, staleCause } from '../../model/diagnoses.js'
+import { isOfRows } from '../../model/gravity.js'
 import type { Plan } from '../../model/plan.js'
-import { staleCause } from '../../model/stale.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
 import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
+import { signOf } from '../looks.js'
 import { covers } from './covers.js'
 import { type KnownCase, stepAfter } from './load.js'
 
@@ -41,21 +43,29 @@ export class KnownDifferences {
         return at === undefined ? [] : [[one, new WriteKind(one.case.plan, at, needsTypes)]]
       }),
     )
-    const others = all.filter(({ known }) => (known.match.after ?? known.match.cause) === undefined)
+    const others = all.filter(coversAtSight)
     this.ofCauses = all.filter(({ known }) => known.match.cause !== undefined)
     // The most specific ones come first, so that a mismatch is not attributed to a more general one.
     this.all = others.sort((one, other) => breadth(one) - breadth(other))
     const covering = this.all.filter(coversAllThatCanBeSeen)
     this.unsent = new Map(covering.map((known) => [known.known.match.skeleton, known]))
     this.byAnswers = new Map(
-      [...this.writes.keys(), ...this.all].flatMap((known) =>
-        (known.known.answers ?? []).map((answers) => [answers, known]),
-      ),
+      all
+        .filter(({ known }) => !staleCause(known.match.cause))
+        .flatMap((known) => (known.known.answers ?? []).map((answers) => [answers, known])),
     )
   }
 
   get isEmpty(): boolean {
     return this.all.length + this.writes.size + this.ofCauses.length === 0
+  }
+
+  get hasDiagnosis(): boolean {
+    return this.ofCauses.length > 0
+  }
+
+  diagnosed(diagnosis: string | undefined): KnownCase | undefined {
+    return this.ofCauses.find(({ known }) => known.match.cause === causeOf(diagnosis))
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
@@ -72,8 +82,8 @@ export class KnownDifferences {
     key: DifferenceKey,
   ): KnownCase | undefined {
     if (status === 'unconfirmed') return undefined
-    const cause = staleCause(attribution?.diagnosis)
-    if (cause) return this.ofCauses.find(({ known }) => known.match.cause === cause)
+    const diagnosed = this.diagnosed(attribution?.diagnosis ?? signOf(key))
+    if (diagnosed || staleCause(attribution?.diagnosis)) return diagnosed
     return (
       this.find(key) ??
       this.all.find(({ case: { header }, known: { match } }) => {
@@ -99,7 +109,7 @@ export class KnownDifferences {
   learn(key: DifferenceKey, known: KnownCase | undefined): void {
     const name = nameOf(key)
     const isTorn = this.learnt.has(name) && this.learnt.get(name) !== known
-    this.learnt.set(name, isTorn || known?.known.match.cause ? undefined : known)
+    this.learnt.set(name, isTorn || (known?.known.match.cause && !signOf(key)) ? undefined : known)
   }
 
   /** The plan without the queries whose answers are known to differ and can show nothing new. */
@@ -121,6 +131,13 @@ export class KnownDifferences {
     const known = this.unsent.get(skeleton(sql))
     return known && isRead(sql) ? known : undefined
   }
+}
+
+/** Many faults give a query wrong rows. Where a match names the write or the cause of them, only a run can recognise it. */
+function coversAtSight({ known: { match }, case: { plan } }: KnownCase): boolean {
+  const { after, cause, kinds } = match
+  const isOfHistory = (kinds === 'any' || kinds.some(isOfRows)) && plan.steps.length > 1
+  return after === undefined && !staleCause(cause) && !(cause && isOfHistory)
 }
 
 /** A difference of one statement is more specific than all that cover any, whatever else these say. */

@@ -1,4 +1,5 @@
 import type { ExecutionObserver } from '../../execute/execute.js'
+import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
@@ -13,8 +14,8 @@ import { type CaseDifference, differencesIn } from '../differences.js'
 import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
-import { connectionFaultOf, nothingIn, valuesOf } from './connection-faults.js'
-import { OLDER_TRANSACTION, olderTransaction } from './older-transaction.js'
+import { olderTransaction } from './older-transaction.js'
+import { nothingIn, serverFaultsIn, valuesOf } from './server-faults.js'
 
 /** A fault that the subject may have, and the plan with which the reference acts as if it had it. */
 interface Hypothesis {
@@ -38,9 +39,9 @@ export async function diagnosisOf(
 ): Promise<string | undefined> {
   const { evidence } = found.trial
   if (isAbsent(sides.reference.facts) || evidence.concurrent) return undefined
-  if (isTakenForKeyword(evidence)) return 'a keyword inside a statement is taken for its command'
+  if (isTakenForKeyword(evidence)) return DIAGNOSES.keyword
   if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
-  if (isInherited(evidence)) return 'a new session inherits the temporary tables of a closed one'
+  if (isInherited(evidence)) return DIAGNOSES.inherited
   return imitatedFault(found, sides, { settings, isExplained })
 }
 
@@ -56,15 +57,13 @@ export async function imitatedFault(
 ): Promise<string | undefined> {
   const { reference, subject, profile } = sides
   const { evidence } = found.trial
-  const fault =
-    evidence.plan.steps.length > 1 ? await connectionFaultOf(sides, settings) : undefined
-  const ofConnection: readonly Hypothesis[] = fault
-    ? [{ ...fault, plan: fault.imitated(evidence.plan) }]
-    : []
+  const faults = await serverFaultsIn(evidence.plan, sides, settings)
   const older = olderTransaction(evidence, settings)
   for (const { diagnosis, plan, proof, watch } of [
-    ...ofConnection,
-    ...(older ? [{ diagnosis: OLDER_TRANSACTION, plan: evidence.plan, watch: older }] : []),
+    ...faults.map((one): Hypothesis => ({ ...one, plan: one.imitated(evidence.plan) })),
+    ...(older
+      ? [{ diagnosis: DIAGNOSES.olderTransaction, plan: evidence.plan, watch: older }]
+      : []),
     ...(await ofParameters(evidence.plan, subject, settings)),
     ...executedTwice(evidence.plan, settings),
     ...movedByOther(found, settings),
@@ -77,7 +76,7 @@ export async function imitatedFault(
     const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile, watch }
     const history = await execute(plan, reference, side)
     // A fault that its own question has shown needs no more proof, and its errors may name what goldeneye has qualified.
-    const isProven = diagnosis === fault?.diagnosis
+    const isProven = faults.some((one) => one.diagnosis === diagnosis)
     if (
       isAsSubject(history, found, sides, isExplained) &&
       (isProven || hasSameError(history, found))
@@ -140,8 +139,6 @@ function isInherited({ plan, subject }: Evidence): boolean {
   return isMade && /already exists/.test(errorIn(subject.records[0]) ?? '')
 }
 
-export const EARLY_SNAPSHOT = 'BEGIN takes the snapshot, before the first read'
-
 /** DuckDB takes the snapshot at the first statement that reads a database. A server may send one of its own with BEGIN. */
 function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
   const steps = plan.steps.map((step) => {
@@ -149,10 +146,8 @@ function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
     return { ...step, statement: statement(`${step.statement.sql}\n; FROM duckdb_tables()`) }
   })
   const isTried = plan.sessions.length > 1 && steps.some((step, at) => step !== plan.steps[at])
-  return isTried ? [{ diagnosis: EARLY_SNAPSHOT, plan: { ...plan, steps } }] : []
+  return isTried ? [{ diagnosis: DIAGNOSES.earlySnapshot, plan: { ...plan, steps } }] : []
 }
-
-export const COMMITS_AT_END = 'a transaction that is open when its client disconnects is committed'
 
 function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
   return plan.steps
@@ -163,7 +158,7 @@ function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
         session,
         statement: statement('COMMIT'),
       })
-      return { diagnosis: COMMITS_AT_END, plan: { ...plan, steps } }
+      return { diagnosis: DIAGNOSES.commitsAtEnd, plan: { ...plan, steps } }
     })
     .slice(-TRIED_MAX)
 }
@@ -182,10 +177,10 @@ async function ofParameters(
   const arrived = hex ? Buffer.from(hex, 'hex').toString() : undefined
   const changes: Record<string, (one: Parameter) => Parameter | false> = {
     // On the wire, the two differ only in their length, -1 and 0.
-    'a NULL parameter is taken for an empty text': ({ text }) => text === null && asText(''),
-    'the declared type of a parameter is ignored': ({ type, text }) =>
+    [DIAGNOSES.nullParameter]: ({ text }) => text === null && asText(''),
+    [DIAGNOSES.parameterType]: ({ type, text }) =>
       type !== 'VARCHAR' && text !== null && asText(text),
-    'the text of a parameter is changed': (one) =>
+    [DIAGNOSES.parameterText]: (one) =>
       one === last && arrived !== undefined && arrived !== one.text && asText(arrived),
   }
   return Object.entries(changes).flatMap(([diagnosis, change]) => {
@@ -205,8 +200,6 @@ function beginProof(begin: string): Hypothesis['proof'] {
   return { question, holds: ([one, other]) => one !== other }
 }
 
-export const EXECUTED_TWICE = 'a prepared statement is executed twice'
-
 /** A server may execute a statement to describe its columns, and again for its rows. */
 function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[] {
   const isMeant = ({ sql, delivery }: Statement) =>
@@ -223,7 +216,7 @@ function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[] {
   ])
   const watch = sendingBefore(at, step, limits)
   const proof: Hypothesis['proof'] = { question, holds: ([count]) => count === '2' }
-  return [{ diagnosis: EXECUTED_TWICE, plan, watch, proof }]
+  return [{ diagnosis: DIAGNOSES.executedTwice, plan, watch, proof }]
 }
 
 function movedByOther({ trial, mismatch }: FoundMismatch, limits: Limits): readonly Hypothesis[] {
@@ -233,7 +226,7 @@ function movedByOther({ trial, mismatch }: FoundMismatch, limits: Limits): reado
   const steps = plan.steps.slice(0, stepIndex).filter((one) => one.session !== session)
   const moves = statementsOf({ ...plan, steps }).findLast(({ sql }) => MOVES.test(sql))
   const watch = moves && sendingBefore(stepIndex, { session, statement: moves }, limits)
-  return watch ? [{ diagnosis: 'the search path of one session reaches another', plan, watch }] : []
+  return watch ? [{ diagnosis: DIAGNOSES.searchPath, plan, watch }] : []
 }
 
 const MOVES = /^\s*(?:USE|SET\s+(?:search_path|schema))\b/i
@@ -280,15 +273,32 @@ function withoutEffect(
     .reverse()
     .filter(({ at }) => !opensTransaction(subject, at))
     .sort((one, other) => Number(other.isIdle) - Number(one.isIdle))
-    .map(({ at, session, sql, kind, isIdle }) => {
+    .flatMap(({ at, session, sql, kind, isIdle }) => {
       const isSecond = acting.some(
         (one) => one.at < at && one.sql === sql && one.session === session,
       )
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
       const diagnosis = `${isSecond ? 'a second' : 'an earlier'} ${name} has no effect`
-      const steps = plan.steps.with(at, nothingIn(session))
-      return { diagnosis, plan: { ...plan, steps }, proof: isIdle ? beginProof(sql) : undefined }
+      const proof = isIdle ? beginProof(sql) : undefined
+      const alone = { diagnosis, plan: without(plan, [at]), proof }
+      // A case that was not reduced may have many such statements, none of which has an effect.
+      const all = acting.flatMap((one) =>
+        one.kind === kind && one.isIdle === isIdle ? one.at : [],
+      )
+      if (all.length === 1 || all.at(-1) !== at) return alone
+      const none = {
+        diagnosis: `an earlier ${name} has no effect`,
+        plan: without(plan, all),
+        proof,
+      }
+      return [alone, none]
     })
+}
+
+function without(plan: Plan, indices: readonly number[]): Plan {
+  const gone = new Set(indices)
+  const steps = plan.steps.map((step, at) => (gone.has(at) ? nothingIn(step.session) : step))
+  return { ...plan, steps }
 }
 
 /** Whether the subject reports an open transaction after this step and none before. Then the BEGIN has had an effect. */

@@ -5,8 +5,6 @@ import { statement } from '../../model/statement.js'
 import type { Limits } from '../../model/target.js'
 import { isRead } from '../../sql/statement-kind.js'
 
-export const OLDER_TRANSACTION = "as in DuckDB while another client's transaction is open"
-
 /** DuckDB starts a transaction at its first use of the database, and only one that has written blocks a CHECKPOINT. */
 const OPENING = ['BEGIN', 'CREATE TABLE goldeneye_older (i INTEGER)']
 

@@ -1,6 +1,6 @@
 import type { ExecutionObserver } from '../../execute/execute.js'
+import { STALE } from '../../model/diagnoses.js'
 import { type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
-import { STALE } from '../../model/stale.js'
 import type { Statement } from '../../model/statement.js'
 import { isAbsent } from '../../targets/absent.js'
 import { firstCell } from '../../targets/first-cell.js'

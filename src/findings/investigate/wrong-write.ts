@@ -1,4 +1,5 @@
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
+import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
@@ -7,7 +8,6 @@ import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { asRepeated, mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
-import { COMMITS_AT_END } from '../attribution/diagnosis.js'
 import type { WriteKind } from '../identity/write-kind.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
@@ -53,7 +53,7 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   const isOpen = ended.steps.length > plan.steps.length
   const isRight = async () => (await wrongTable(ended, search)) === undefined
   const isAsCommitted = isOpen && (await unlessCutShort(isRight))
-  const { diagnosis = isAsCommitted ? COMMITS_AT_END : RIGHT_ROWS } = attribution
+  const { diagnosis = isAsCommitted ? DIAGNOSES.commitsAtEnd : RIGHT_ROWS } = attribution
   return { ...finding, attribution: { ...attribution, diagnosis } }
 }
 

@@ -303,7 +303,8 @@ export function hasConsequences(
   const { mismatch, stepIndex } = found
   if (stepIndex === undefined || SAID_OTHERWISE.includes(mismatch)) return false
   if (isToldIdle(found, evidence)) return false
-  if (mismatch === 'outcome' && haveBothSucceeded(evidence, stepIndex)) return false
+  const isDone = haveBothSucceeded(evidence, stepIndex) && !lacksAnswers(evidence, stepIndex)
+  if (mismatch === 'outcome' && isDone) return false
   if (mismatch === 'server-report')
     return evidence.subject.records[stepIndex]?.outcomes.every(isSuccess) !== true
   if (evidence.subject.records[stepIndex]?.isReopened) return false
@@ -320,6 +321,14 @@ export function hasConsequences(
 /** Whether the sides may hold other rows after a mismatch, or before it. */
 export function mayLeaveOtherRows(mismatch: Mismatch, evidence: Evidence): boolean {
   return isOfRows(mismatch.mismatch) || hasConsequences(mismatch, evidence)
+}
+
+/** Whether the subject has answered fewer statements of a text than the reference. It may not have executed the others. */
+export function lacksAnswers({ reference, subject }: Evidence, stepIndex: number): boolean {
+  const [right = 0, said = 0] = [reference, subject].map(
+    ({ records }) => records[stepIndex]?.outcomes.length,
+  )
+  return right > 1 && said < right
 }
 
 /** Whether both sides succeeded, although only one may have returned rows. */

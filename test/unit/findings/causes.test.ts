@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { EARLY_SNAPSHOT } from '../../../src/findings/attribution/diagnosis.js'
 import { Causes } from '../../../src/findings/causes.js'
 import type { CaseDifference } from '../../../src/findings/differences.js'
 import {
@@ -10,6 +9,7 @@ import {
 import type { Finding } from '../../../src/findings/investigate/finding.js'
 import { RIGHT_ROWS } from '../../../src/findings/investigate/wrong-write.js'
 import { unanswered } from '../../../src/findings/unanswered.js'
+import { DIAGNOSES } from '../../../src/model/diagnoses.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statementsOf } from '../../../src/model/plan.js'
@@ -546,7 +546,7 @@ test.each([
   expect(added('digest', 'CREATE TABLE t AS SELECT [0];', 'state', RIGHT_ROWS)).toBe(cause)
 })
 
-test.each([EARLY_SNAPSHOT, 'an earlier BEGIN has no effect'])(
+test.each([DIAGNOSES.earlySnapshot, 'an earlier BEGIN has no effect'])(
   '"%s" explains no other wrong rows in a transaction',
   (known) => {
     const causes = new Causes()

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { printCase } from '../../../src/cases/case-file.js'
-import { connectionFaultOf } from '../../../src/findings/attribution/connection-faults.js'
+import { serverFaultsIn } from '../../../src/findings/attribution/server-faults.js'
+import { planOfSessions } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Session, Target } from '../../../src/model/target.js'
 import { questionPlans } from '../../../src/probe/questions.js'
@@ -100,7 +101,11 @@ test.each([
 ])('a server that %s has no fault of its connections', async (_, ignored) => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(ignored, 'RESET VARIABLE other'))
   const sides = { reference: two.reference, subject, profile: duckdb }
-  expect(await connectionFaultOf(sides, two.settings)).toBeUndefined()
+  const plan = planOfSessions([
+    ['a', 'SELECT 1; SELECT 2'],
+    ['b', 'SELECT 3'],
+  ])
+  expect(await serverFaultsIn(plan, sides, two.settings)).toEqual([])
 })
 
 test('a shared connection is named where the server closes in place of the error that it causes', async () => {

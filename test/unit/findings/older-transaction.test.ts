@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
-import { OLDER_TRANSACTION } from '../../../src/findings/attribution/older-transaction.js'
+import { DIAGNOSES } from '../../../src/model/diagnoses.js'
 import { statement } from '../../../src/model/statement.js'
 import { type Lie, mistakenTarget } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
@@ -46,7 +46,7 @@ test('a wrong value behind such an error is still found', async () => {
 test('an UPDATE that DuckDB loses beside the transaction is a finding that says so', async () => {
   const text = `${TABLE}UPDATE t SET b = 2;\nALTER TABLE t ALTER b TYPE BIGINT;\nSELECT b FROM t;`
   const { causes, diagnoses } = await lookedInto(text, HONEST)
-  expect([causes, ...new Set(diagnoses)]).toEqual([1, OLDER_TRANSACTION])
+  expect([causes, ...new Set(diagnoses)]).toEqual([1, DIAGNOSES.olderTransaction])
 })
 
 test('a wrong write before such an error is found in the end state', async () => {

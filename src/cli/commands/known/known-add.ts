@@ -68,6 +68,7 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
   if (after !== undefined) noteLine(`it accepts wrong rows after every write like ${after}`)
+  if (found.cause) noteLine(`it accepts every difference with this cause: ${found.cause}`)
   if (found.sighting.oracle === OUTAGE_ORACLE)
     noteLine(`whatever statements are running, it accepts that ${shows}`)
   if (isExpired(said.expires, today()))

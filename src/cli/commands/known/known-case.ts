@@ -5,8 +5,8 @@ import type { KnownCase } from '../../../findings/accepted/load.js'
 import type { DifferenceKey } from '../../../findings/identity/difference-key.js'
 import { WriteKind } from '../../../findings/identity/write-kind.js'
 import type { Case } from '../../../model/case.js'
+import { causeOf } from '../../../model/diagnoses.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
-import { staleCause } from '../../../model/stale.js'
 import type { TargetFacts } from '../../../model/target.js'
 import { MISMATCH_KINDS } from '../../../model/verdict.js'
 import type { FindingSummary } from '../../../report/findings.js'
@@ -71,7 +71,7 @@ export function knownCase(
   // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
   const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
   const everywhere = (isUpgrade && causeMatch(sighting)) || habitMatch(sighting, found.hasRightRows)
-  const match: KnownMatch = everywhere ?? {
+  const seen: KnownMatch = everywhere ?? {
     oracle,
     kinds: [kind],
     skeleton: sighting.skeleton,
@@ -79,8 +79,8 @@ export function knownCase(
     ...(hasShows && { shows }),
     ...(limit !== undefined && { limit }),
     ...(!isUpgrade && afterOf(found)),
-    ...(found.cause !== undefined && { cause: found.cause }),
   }
+  const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
   const known = { ...said, applies, match, ...(answers.length > 0 && { answers }) }
   return { ...whole, header: { ...whole.header, oracle, kind, known } }
@@ -107,7 +107,7 @@ export function recorded({ finding, run }: RecordedFinding): Observed | undefine
     writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
     hasRightRows:
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
-    cause: staleCause(finding.diagnosis),
+    cause: isUpgrade(run.reference, run.subject) ? undefined : causeOf(finding.diagnosis),
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),

@@ -1,13 +1,19 @@
+import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isSuccess } from '../../model/outcome.js'
 import { type Plan, planOfSessions, type Step } from '../../model/plan.js'
+import type { Capability } from '../../model/profile.js'
 import { statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
+import { splitStatements } from '../../sql/split.js'
 import { firstCell } from '../../targets/first-cell.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
 
-/** A way in which a server fails to give each client a connection of its own. Whatever a session keeps is then wrong. */
-interface ConnectionFault {
+/** A fault that one small question shows, and that may spoil any later answer of a case. */
+interface ServerFault {
   readonly diagnosis: string
+  /** What the question needs. */
+  readonly needs: Capability
+  readonly mayShowIn: (plan: Plan) => boolean
   readonly question: Plan
   /** What the queries of the question give with this fault, and with no fault of a single statement. */
   readonly sign: string
@@ -15,9 +21,15 @@ interface ConnectionFault {
   readonly imitated: (plan: Plan) => Plan
 }
 
-export const CONNECTION_FAULTS: readonly ConnectionFault[] = [
+const OF_CONNECTION = {
+  needs: 'multi-session',
+  mayShowIn: ({ steps }: Plan) => steps.length > 1,
+} as const
+
+const SERVER_FAULTS: readonly ServerFault[] = [
   {
-    diagnosis: 'all sessions share one connection',
+    ...OF_CONNECTION,
+    diagnosis: DIAGNOSES.sharedConnection,
     question: planOfSessions([
       ['a', 'CREATE TABLE t (i INTEGER)'],
       ['a', 'BEGIN'],
@@ -30,7 +42,8 @@ export const CONNECTION_FAULTS: readonly ConnectionFault[] = [
     imitated: (plan) => inSessions(plan, () => 'all'),
   },
   {
-    diagnosis: 'each statement runs on a new connection',
+    ...OF_CONNECTION,
+    diagnosis: DIAGNOSES.newConnection,
     question: planOfSessions([
       ['a', 'CREATE TEMP TABLE t (i INTEGER)'],
       ['a', 'SET VARIABLE answer = 42'],
@@ -42,22 +55,46 @@ export const CONNECTION_FAULTS: readonly ConnectionFault[] = [
     sign: '0,0',
     imitated: (plan) => inSessions(plan, (at) => `s${at}`),
   },
+  executingOnly(0, DIAGNOSES.onlyFirst, '1'),
+  executingOnly(-1, DIAGNOSES.onlyLast, '10'),
 ]
 
-const ASKED = new WeakMap<Target, ConnectionFault | undefined>()
+/** A server that sends one answer for a text may still have executed all of its statements. Only the rows show that. */
+function executingOnly(index: number, diagnosis: string, sign: string): ServerFault {
+  const cut = (step: Step): Step => {
+    if (step.kind !== 'statement' || step.statement.delivery !== 'simple') return step
+    const all = splitStatements(step.statement.sql)
+    const sql = all.length > 1 && all.at(index)?.text
+    return sql ? { ...step, statement: { ...step.statement, sql } } : step
+  }
+  return {
+    ...{ diagnosis, sign, needs: 'schemas' },
+    mayShowIn: ({ steps }) => steps.some((step) => cut(step) !== step),
+    question: planOfSessions([
+      ['a', 'CREATE TABLE t AS SELECT 0 AS i'],
+      ['a', 'UPDATE t SET i = i + 1; UPDATE t SET i = i + 10'],
+      ['a', 'SELECT i FROM t'],
+    ]),
+    imitated: (plan) => ({ ...plan, steps: plan.steps.map(cut) }),
+  }
+}
 
-/** Asks a subject once which of them it has. Throws TargetLost and Interrupted. */
-export async function connectionFaultOf(
+const ASKED = new WeakMap<Target, Map<ServerFault, boolean>>()
+
+/** The faults of the subject that may show in a plan. Each question is asked once. Throws TargetLost and Interrupted. */
+export async function serverFaultsIn(
+  plan: Plan,
   { subject, profile }: Sides,
   settings: TrialSettings,
-): Promise<ConnectionFault | undefined> {
-  if (ASKED.has(subject) || !profile.capabilities.has('multi-session')) return ASKED.get(subject)
-  let found: ConnectionFault | undefined
-  for (const fault of CONNECTION_FAULTS)
-    if (!found && (await valuesOf(fault.question, subject, settings)).join() === fault.sign)
-      found = fault
-  ASKED.set(subject, found)
-  return found
+): Promise<readonly ServerFault[]> {
+  const has = ASKED.get(subject) ?? new Map<ServerFault, boolean>()
+  ASKED.set(subject, has)
+  const all = SERVER_FAULTS.filter(
+    (one) => profile.capabilities.has(one.needs) && one.mayShowIn(plan),
+  )
+  for (const fault of all.filter((one) => !has.has(one)))
+    has.set(fault, (await valuesOf(fault.question, subject, settings)).join() === fault.sign)
+  return all.filter((one) => has.get(one))
 }
 
 /** The value of each SELECT of a question; none where a step fails. A connection that it loses is no finding. */

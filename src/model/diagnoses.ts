@@ -1,0 +1,40 @@
+/** Faults by which a statement gets an answer that was right earlier. */
+export const STALE = {
+  node: 'a node gives stale reads',
+  repeated: 'a prepared statement repeats its first answer',
+  overwritten: "sessions overwrite each other's prepared statements",
+} as const
+
+/** Faults that look different in every statement. Known differences and ids hold these words, so they must not change. */
+export const DIAGNOSES = {
+  ...STALE,
+  sharedConnection: 'all sessions share one connection',
+  newConnection: 'each statement runs on a new connection',
+  onlyFirst: 'only the first statement of a text is executed',
+  onlyLast: 'only the last statement of a text is executed',
+  keyword: 'a keyword inside a statement is taken for its command',
+  inherited: 'a new session inherits the temporary tables of a closed one',
+  searchPath: 'the search path of one session reaches another',
+  olderTransaction: "as in DuckDB while another client's transaction is open",
+  earlySnapshot: 'BEGIN takes the snapshot, before the first read',
+  commitsAtEnd: 'a transaction that is open when its client disconnects is committed',
+  executedTwice: 'a prepared statement is executed twice',
+  nullParameter: 'a NULL parameter is taken for an empty text',
+  parameterType: 'the declared type of a parameter is ignored',
+  parameterText: 'the text of a parameter is changed',
+} as const
+
+const NO_EFFECT = /^(?:an earlier|a second) [A-Z ]+ has no effect$/
+
+/** The fault that a diagnosis names, in the same words for all its forms. Undefined for one that only describes a symptom. */
+export function causeOf(diagnosis = ''): string | undefined {
+  const text = diagnosis
+    .replace('START TRANSACTION', 'BEGIN')
+    .replace(/RESET|SET search_path/, 'SET')
+  return NO_EFFECT.test(text) ? text : Object.values(DIAGNOSES).find((one) => one === text)
+}
+
+/** Many other faults give the same answer to the small question of such a finding, so only its diagnosis identifies it. */
+export function staleCause(diagnosis: string | undefined): string | undefined {
+  return Object.values(STALE).find((one) => one === diagnosis)
+}
