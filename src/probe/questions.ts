@@ -61,6 +61,8 @@ const WAYS: readonly Statement[] = [
     params: [{ type: 'VARCHAR', text: null }],
   }),
   statement('SELECT i FROM range(5) AS r(i)', { delivery: 'extended', wire: { fetchRows: 2 } }),
+  // With one row in each group, an aggregate that may choose has only one right answer.
+  statement('SELECT i, any_value(i) AS v FROM range(2) AS r(i) GROUP BY i'),
   // PostgreSQL cuts names at 63 bytes, and a buffer may cut a value at 1 MiB.
   statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),
   statement("SELECT repeat('a', 1100000) AS v"),
@@ -121,12 +123,11 @@ const TWO_SESSIONS: readonly Plan[] = [
     ['a', 'COMMIT'],
     ['a', ROWS],
   ]),
-  // It reads twice, because a pool may give each statement another connection.
+  // The reader opens first, or its own search path would hide the other. A pool may give each read another connection.
   planOfSessions([
-    ['a', 'CREATE SCHEMA sales'],
+    ['b', 'CREATE SCHEMA sales'],
     ['a', 'USE sales'],
-    ['b', 'SELECT current_schema() AS v'],
-    ['b', 'SELECT current_schema() AS v'],
+    ...Array.from({ length: 4 }, () => ['b', 'SELECT current_schema() AS v'] as const),
   ]),
 ]
 
