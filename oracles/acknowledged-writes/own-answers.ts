@@ -55,7 +55,8 @@ function wrongRows(write: AnsweredWrite): Mismatch | undefined {
   const said = outcome?.kind === 'rows' ? outcome.rows : []
   if (textOf(right) === textOf(said)) return undefined
   const summary = `RETURNING does not give the rows of its own write: one of ${session}`
-  return wrong('value', summary, { right: textOf(right), found: textOf(said) || 'no rows', write })
+  const found = outcome?.kind === 'done' ? 'no result set' : textOf(said) || 'no rows'
+  return wrong('value', summary, { right: textOf(right), found, write })
 }
 
 /** RETURNING has no order. */

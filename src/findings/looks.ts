@@ -14,7 +14,7 @@ import {
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
-import { OF_ELEMENTS, withoutStrayBytes } from './identity/difference-pattern.js'
+import { NO_RESULT, OF_ELEMENTS, withoutStrayBytes } from './identity/difference-pattern.js'
 import { isUnanswered } from './unanswered.js'
 
 /** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
@@ -150,11 +150,21 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
   return [
     diagnosis === UNSENT ? unsent(plan, key) : (causeOf(diagnosis) ?? diagnosis),
     // A server decides in one place whether a statement has a result.
-    key.shows === 'done where rows was right' && key.shows,
+    (key.shows === 'done where rows was right' || key.fault === NO_RESULT) && NO_RESULT,
     plan.steps.length === 1 && signOf(key),
+    refusedOf(plan, key),
     ...valueFaults(plan, key),
     ...specialValuesOf(plan, key),
   ]
+}
+
+/** What a server refuses with an error of its own, whose words differ with the type or the statement. */
+function refusedOf(plan: Plan, { shows }: DifferenceKey): Look {
+  if (!OWN_ERROR.test(shows.replace(' done ', ' rows '))) return undefined
+  const { sql = '', params, wire } = statementsOf(plan).at(-1) ?? {}
+  if (params?.length === 1 && wire?.parameters === 'binary') return 'refused: a binary parameter'
+  const [, name] = /^(?:RE)?SET (?:SESSION |LOCAL |GLOBAL )?(\w+)/i.exec(sql) ?? []
+  return name && `refused: SET ${name.toUpperCase()}`
 }
 
 /** The diagnosis that explains a difference, although the difference does not prove it. */

@@ -297,7 +297,10 @@ function during(finding: Headlined): string {
   const { reference } = finding.mismatch
   // An answer that goldeneye could not read from the reference is no error.
   const isError = /^error (?!not-sent)/.test(reference)
-  if (isError) return ` in place of an error${withDelivery(stepOf(finding))}`
+  // A query stands for any statement that fails.
+  const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
+  if (isError)
+    return ` in place of an error${isAny ? withDelivery(stepOf(finding)) : atStatement(finding)}`
   const types = typesOf(finding)
   const what = finding.sighting?.skeleton === 'SELECT ?' ? 'parameters' : 'values'
   if (types.length > 1)

@@ -44,8 +44,11 @@ export function differencePattern(
 ): DifferencePattern {
   const evidence = evidenceOf(mismatch, asCame)
   switch (mismatch.mismatch) {
-    case 'value':
-      return mannerIn(evidence, mismatch, types) ?? betweenDeliveries(evidence, mismatch)
+    case 'value': {
+      const pattern = mannerIn(evidence, mismatch, types) ?? betweenDeliveries(evidence, mismatch)
+      const isMissing = asCame.concurrent && mismatch.subject.startsWith(NO_RESULT)
+      return isMissing ? { ...pattern, fault: NO_RESULT } : pattern
+    }
     case 'protocol':
       return brokenProtocol(evidence, mismatch)
     case 'type':
@@ -80,6 +83,9 @@ export function differencePattern(
   }
 }
 
+/** What `acknowledged-writes` says of a RETURNING that is answered with a tag alone. */
+export const NO_RESULT = 'no result set'
+
 const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 
 /** A SQLSTATE that is sent where another is due is one fault, for any error and whichever oracle notices it. */
@@ -90,7 +96,13 @@ function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const said = answersAt(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
   // A mismatch of concurrent clients has no step.
   const sqlstate = said?.kind === 'error' ? said.sqlstate : /has SQLSTATE (\w+)/.exec(summary)?.[1]
-  const isOfSqlstate = (said || sqlstate) && summary.includes('SQLSTATE ')
+  // An error in a server's own words may be internal by nothing but its SQLSTATE.
+  const isOnlyByCode =
+    said?.kind === 'error' &&
+    sqlstate === 'XX000' &&
+    summary.includes('became an internal') &&
+    !/internal|panic|runtime error|exception/i.test(said.message)
+  const isOfSqlstate = isOnlyByCode || ((said || sqlstate) && summary.includes('SQLSTATE '))
   return isOfSqlstate ? { ...pattern, fault: `SQLSTATE ${sqlstate}` } : pattern
 }
 

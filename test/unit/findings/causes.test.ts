@@ -6,6 +6,7 @@ import {
   type DifferenceKey,
   differenceKeyOf,
 } from '../../../src/findings/identity/difference-key.js'
+import { NO_RESULT } from '../../../src/findings/identity/difference-pattern.js'
 import type { Finding } from '../../../src/findings/investigate/finding.js'
 import { RIGHT_ROWS } from '../../../src/findings/investigate/wrong-write.js'
 import { unanswered } from '../../../src/findings/unanswered.js'
@@ -572,4 +573,32 @@ test('a shared connection explains a session that cannot be opened, and no lost 
   expect(seen.map((one) => causes.explaining(one))).toEqual([undefined, undefined])
   causes.add({ ...found, status: 'confirmed' }, key, key)
   expect(seen.map((one) => causes.explaining(one))).toEqual(['shared', undefined])
+})
+
+const OWN_ERROR = { kind: 'outcome', shows: 'error internal where done was right' } as const
+const NO_SET = { kind: 'outcome', shows: 'done where rows was right' } as const
+const OF_CLIENT = { kind: 'value', shows: 'another value' } as const
+
+const bound = (type: string, sql = 'INSERT INTO t VALUES ($1)') =>
+  `-- @delivery extended params=binary\n-- @params ${type} '1'\n${sql}`
+
+test.each([
+  [1, 'SET VARIABLE a = 0', 'RESET VARIABLE a', OWN_ERROR, OWN_ERROR],
+  [2, 'SET VARIABLE a = 0', 'RESET TimeZone', OWN_ERROR, OWN_ERROR],
+  [1, bound('BOOLEAN'), bound('DOUBLE'), OWN_ERROR, OWN_ERROR],
+  [2, bound('BOOLEAN'), bound('DOUBLE').replace(' params=binary', ''), OWN_ERROR, OWN_ERROR],
+  [1, 'DELETE FROM t RETURNING 0', 'FROM t', NO_SET, { ...OF_CLIENT, fault: NO_RESULT }],
+  [2, 'DELETE FROM t RETURNING 0', 'FROM t', NO_SET, OF_CLIENT],
+])('%i causes are behind %j and %j', (count, one, other, first, second) => {
+  const causes = new Causes()
+  const ids = [one, other].map((text, at) => {
+    const key = { ...hang(text, 'INTEGER').key, ...(at === 0 ? first : second) }
+    const found = {
+      id: `${at}`,
+      case: parseCase(`${text};`, 'a.sql'),
+      reduction: { minimal: true },
+    }
+    return causes.add({ ...found, status: 'confirmed' }, key, key)
+  })
+  expect(new Set(ids).size).toBe(count)
 })

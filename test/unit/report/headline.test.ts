@@ -400,3 +400,10 @@ test('a DECIMAL with the right OID says what it has lost', () => {
     'columns of type DECIMAL(9,4) are described without their precision',
   )
 })
+
+test('a hang in place of an error names a statement that is no query', () => {
+  const hang = { mismatch: 'hang', reference: 'error catalog', subject: '' } as const
+  expect(headline(hang, { text: 'COPY t FROM STDIN' })).toBe(
+    'no answer comes in place of an error at COPY t FROM STDIN',
+  )
+})
