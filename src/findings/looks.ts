@@ -147,12 +147,15 @@ export const UNREDUCED = 'unreduced'
 
 /** What the server does wrong, as far as a smallest case says more than its features. */
 export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): readonly Look[] {
+  const isLiteral = key.kind === 'value' && plan.steps.length === 1 && !key.uses?.length
   return [
     diagnosis === UNSENT ? unsent(plan, key) : (causeOf(diagnosis) ?? diagnosis),
     // A server decides in one place whether a statement has a result.
     (key.shows === 'done where rows was right' || key.fault === NO_RESULT) && NO_RESULT,
     plan.steps.length === 1 && signOf(key),
     refusedOf(plan, key),
+    // A value may be wrong only beside another column, and many types can be that one.
+    isLiteral && mannerOf(key) && `${symptomOf(key)} by ${deliveryOf(plan)}`,
     ...valueFaults(plan, key),
     ...specialValuesOf(plan, key),
   ]

@@ -7,7 +7,8 @@ interface StatementForm {
 
 /** Whether a statement only selects a value, or a list of it, and computes nothing but a sign. */
 export function isOfOneValue({ skeleton, types, uses = [] }: StatementForm): boolean {
-  const [, value] = /^SELECT (?:(?:\*|\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []
+  const [, value] =
+    /^SELECT (?:(?:\*|(?!INTEGER )\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []
   const isPlain = types.length === 1 && uses.every((use) => OF_LITERALS.includes(use))
   return isPlain && value !== undefined && !COMPUTES.test(value)
 }

@@ -17,6 +17,7 @@ import { statementsOf } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Mismatch } from '../../../src/model/verdict.js'
 import { RAW_BYTES } from '../../../src/report/headline.js'
+import { isOfOneValue } from '../../../src/sql/one-value.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 
 /** A query that the reference answers with a column of this type, and the subject never. */
@@ -577,12 +578,14 @@ test('a shared connection explains a session that cannot be opened, and no lost 
 
 const OWN_ERROR = { kind: 'outcome', shows: 'error internal where done was right' } as const
 const NO_SET = { kind: 'outcome', shows: 'done where rows was right' } as const
+const EMPTY = { kind: 'value', shows: 'BLOB: empty became an empty text', types: [] } as const
 const OF_CLIENT = { kind: 'value', shows: 'another value' } as const
 
 const bound = (type: string, sql = 'INSERT INTO t VALUES ($1)') =>
   `-- @delivery extended params=binary\n-- @params ${type} '1'\n${sql}`
 
 test.each([
+  [1, "SELECT NULL::DATE, ''::BLOB", "SELECT NULL::UUID, ''::BLOB", EMPTY, EMPTY],
   [1, 'SET VARIABLE a = 0', 'RESET VARIABLE a', OWN_ERROR, OWN_ERROR],
   [2, 'SET VARIABLE a = 0', 'RESET TimeZone', OWN_ERROR, OWN_ERROR],
   [1, bound('BOOLEAN'), bound('DOUBLE'), OWN_ERROR, OWN_ERROR],
@@ -601,4 +604,10 @@ test.each([
     return causes.add({ ...found, status: 'confirmed' }, key, key)
   })
   expect(new Set(ids).size).toBe(count)
+})
+
+test('a constant beside a VALUES list says nothing of its type', () => {
+  const forms = ['0', 'c'].map((one) => skeleton(`SELECT ${one} FROM (VALUES (NULL::BLOB))`))
+  const isOne = forms.map((form) => isOfOneValue({ skeleton: form, types: ['INTEGER'] }))
+  expect(isOne).toEqual([false, true])
 })
