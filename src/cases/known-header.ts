@@ -21,6 +21,9 @@ const HINTS: Readonly<Record<LineName, string>> = {
   answers: '`-- answers: 0f3a9c21b7de`, which `known add` writes',
 }
 
+const CAUSE_HINT =
+  'the cause exactly as `known add` does, such as `cause="an earlier SET has no effect"`, or leave it out'
+
 /** Reads one such line; if it is malformed, returns the right form. Undefined for any other comment. */
 export function readKnownLine(
   comment: string,
@@ -33,6 +36,9 @@ export function readKnownLine(
   const value = READERS[name]((found[2] ?? '').trim())
   // Earlier versions wrote no such line, so that any other text is a comment of a person.
   if (name === 'answers' && value === undefined) return undefined
+  const isOnlyCause =
+    name === 'match' && !value && readMatch((found[2] ?? '').replace(/ cause=.*/, ''))
+  if (isOnlyCause) return { write: CAUSE_HINT }
   return value === undefined
     ? { write: HINTS[name] }
     : { known: { [name === 'known' ? 'issue' : name]: value } }

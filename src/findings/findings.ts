@@ -284,14 +284,9 @@ export class Findings {
     waiting: Omit<WaitingDifference, 'others'>,
     isConsequence = false,
   ): void {
-    for (const one of [waiting, ...(waiting.alike ?? [])]) {
+    for (const one of [waiting, ...(waiting.alike ?? [])])
       if (typeof cause === 'string') this.record.again(cause, { ...one, isConsequence })
-      else {
-        // One text for all statements, so that `known check` does not call the known difference too broad.
-        const shows = cause.known.match.cause ?? 'wrong rows'
-        this.record.accepted({ ...occurrenceOf(cause, one.difference.key, true), shows }, one.from)
-      }
-    }
+      else this.record.accepted(occurrenceOf(cause, one.difference.key, true), one.from)
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {
@@ -406,7 +401,10 @@ function occurrenceOf(
   { oracle, kind, shows }: DifferenceKey,
   isReduced: boolean,
 ): KnownOccurrence {
-  return { known, oracle, kind, shows: `${kind}: ${shows}`, isReduced }
+  // A cause or a write shows in many ways, for which `known check` must not call it too broad.
+  const { cause, after } = known.known.match
+  const way = cause ?? (after === undefined ? `${kind}: ${shows}` : 'wrong rows')
+  return { known, oracle, kind, shows: way, isReduced }
 }
 
 function textOf({ mismatch, evidence }: CaseDifference): string {

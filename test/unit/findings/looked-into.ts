@@ -44,6 +44,7 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
       doubts: record.doubts,
       explained: record.explained,
       writes: record.findings.map(({ write }) => write && `${write.table}: ${write.summary}`),
+      ways: new Set(record.known.map(({ shows }) => shows)).size,
       accepted: [...new Set(record.known.map(({ known }) => known.name))],
     }
   }

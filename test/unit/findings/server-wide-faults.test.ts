@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
+import { readKnownLine } from '../../../src/cases/known-header.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { DIAGNOSES } from '../../../src/model/diagnoses.js'
 import { type Lie, mistakenTarget } from '../campaign/lying-target.js'
@@ -88,5 +89,22 @@ test('an accepted BEGIN without effect covers several transactions and the end s
   const text = `CREATE TABLE t (i INTEGER); ${rolledBack.repeat(3)}`
   const known = accepting('an earlier BEGIN has no effect')
   const found = await lookedInto(text, tagged, subject, ORACLES, known)
-  expect([found.cases, found.accepted]).toEqual([[], ['accepted']])
+  expect([found.cases, found.accepted, found.ways]).toEqual([[], ['accepted'], 1])
+})
+
+test('the hint for a misspelt cause names the cause', () => {
+  const line = '-- match: kind=value skeleton="SELECT 0" cause="an earlier SET has no efect"'
+  expect(readKnownLine(line)).toEqual({ write: expect.stringContaining('the cause exactly') })
+})
+
+test.each([
+  [1, 'table not found'],
+  [2, 'panic: nil pointer'],
+])('a server that sends XX000 for every error has %i causes with "%s"', async (count, message) => {
+  const lie: Lie = (sql, outcome) => {
+    if (outcome.kind !== 'error') return undefined
+    const own = sql.startsWith('DELETE') && ({ errorClass: 'internal', message } as const)
+    return { ...outcome, sqlstate: 'XX000', ...own }
+  }
+  expect((await lookedInto('SELECT x; DELETE FROM missing;', lie)).causes).toBe(count)
 })
