@@ -206,7 +206,7 @@ class Reader {
     if (isCatalogCopy(statement)) this.copies.push({ stepIndex, failure })
     if (!transaction) return
     const isAlive = this.isStatusUntold ? COMPILER.has(failure.errorClass) : status === 'T'
-    if (isProbe(sql) && !this.isStatusUntold && status !== undefined)
+    if (isProbe(sql) && !transaction.failed && !this.isStatusUntold && status !== undefined)
       this.probes.push({ stepIndex, failure, isTransactionAlive: isAlive })
     // An error after which the transaction stays open, such as a compile error in DuckDB, does not end the attempt.
     if (isAlive || transaction.failed) return

@@ -253,6 +253,8 @@ describe('what a client cannot live with', () => {
     expect(judge(probe('T'))).toBe('agree')
     expect(judge(probe('E'))).toMatch(/^status at 1: .*every statement now fails/)
     expect(judge(probe('E'), postgres)).toBe('agree')
+    const failedBefore: Line = ['a', 'SELECT 1 / 0', refused('22012', 'division by zero'), 'E']
+    expect(judge(probe('E').toSpliced(1, 0, failedBefore))).toBe('agree')
     expect(judge(probe('T'), postgres)).toMatch(/^status at 1: .*begins anew for nothing/)
   })
 
