@@ -87,7 +87,9 @@ export function groupFindings(events: readonly RunEvent[]) {
     if (first && sighting)
       byId.set(first.id, { ...first, shows: [...first.shows, waysOf(sighting)] })
   }
-  const all = [...byId.values()].toSorted((one, other) => gravityIn(one) - gravityIn(other))
+  // A cause is as grave as the gravest finding that it explains.
+  const gravest = [...byId.values()].toSorted((one, other) => gravityIn(one) - gravityIn(other))
+  const all = [...new Set(gravest.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
   // What makes the run fail comes first, the gravest before the others.
   const findings = [...all.filter(isCounted), ...all.filter((one) => !isCounted(one))]
   return { groups: groupsOf(findings), findings, open }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { finalSummary } from '../../../src/report/console/final.js'
-import { groupsOf } from '../../../src/report/findings.js'
+import { groupFindings, groupsOf } from '../../../src/report/findings.js'
 import { reportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { syntheticRun } from './synthetic-run.js'
@@ -45,4 +45,19 @@ test('the terminal says in words what is graver than the finding that it is coun
     expect.stringMatching(/^! GE-7f3a9c21 .* GE-deadbeef: .*an acknowledged commit is lost/),
   ])
   expect(graverLines('type')).toEqual([])
+})
+
+test('a cause comes as early as the gravest finding that it explains', () => {
+  const events = syntheticRun()
+  const opened = events.find((one) => one.type === 'finding-opened')
+  const closed = events.find((one) => one.type === 'finding-closed')
+  const found = (id: string, kind: string, cause?: string) =>
+    opened && closed
+      ? [
+          { ...opened, finding: id },
+          { ...closed, finding: id, id, cause, mismatch: { ...closed.mismatch, mismatch: kind } },
+        ]
+      : []
+  const all = [found('a', 'value'), found('b', 'outcome'), found('c', 'lost-commit', 'b')]
+  expect(groupFindings(all.flat()).findings.map(({ id }) => id)).toEqual(['b', 'a', 'c'])
 })
