@@ -34,6 +34,7 @@ export function questionPlans(
     planOfStatements(WAYS),
     ...TRANSACTIONS.map((texts) => planOfStatements(texts.map((sql) => statement(sql)))),
     ...(has('multi-session') && has('transactions') ? TWO_SESSIONS : []),
+    ...(has('multi-session') && has('transactions') && has('optimistic-writes') ? RACES : []),
     planOfStatements(COPY_IN),
     planOfStatements(PREPARED),
     ...reads,
@@ -128,6 +129,29 @@ const TWO_SESSIONS: readonly Plan[] = [
     ['b', 'CREATE SCHEMA sales'],
     ['a', 'USE sales'],
     ...Array.from({ length: 4 }, () => ['b', 'SELECT current_schema() AS v'] as const),
+  ]),
+]
+
+/** A transaction that loses against another one must fail, and leave none of its rows. */
+const RACES: readonly Plan[] = [
+  planOfSessions([
+    ['a', 'CREATE TABLE t AS SELECT 0 AS i'],
+    ['a', 'BEGIN'],
+    ['a', 'INSERT INTO t VALUES (1)'],
+    ['b', 'UPDATE t SET i = 2'],
+    ['a', 'UPDATE t SET i = 3'],
+    ['a', 'ROLLBACK'],
+    ['a', 'SELECT i FROM t'],
+  ]),
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'CREATE TABLE u (i INTEGER)'],
+    ['a', 'BEGIN'],
+    ['a', 'INSERT INTO u VALUES (1)'],
+    ['a', 'INSERT INTO t (i) VALUES (1)'],
+    ['b', 'INSERT INTO t (i) VALUES (1)'],
+    ['a', 'COMMIT'],
+    ['a', 'SELECT i FROM u'],
   ]),
 ]
 

@@ -51,6 +51,10 @@ test.each<[MutantName, string]>([
   ['explain-executes', 'EXPLAIN INSERT'],
   ['now-moves-in-batch', 'now()'],
   ['copy-in-keeps-rows-before-error', 'COPY t FROM STDIN'],
+  ['lost-race-answered-ok', 'UPDATE t SET i = 3'],
+  ['lost-race-answered-ok', 'SELECT i FROM u'],
+  ['failed-batch-keeps-beginning', 'UPDATE t SET i = 3'],
+  ['any-value-of-another-group', 'any_value(i)'],
   ['stale-plan-after-ddl', 'ADD COLUMN d DATE'],
 ])('a small question shows %s', async (mutant, text) => {
   const asked = QUESTIONS.filter((plan) => statementsOf(plan).some(({ sql }) => sql.includes(text)))
