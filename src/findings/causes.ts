@@ -162,9 +162,8 @@ export class Causes {
    */
   private behind({ finding, key, features }: Traits, first: DifferenceKey): string | undefined {
     const { plan } = finding.case
-    const ofClients = this.find(behindClientsOf(plan, key), () => NOTHING)
     const likely =
-      ofClients ??
+      this.behindClients(plan, key) ??
       (finding.status === 'flaky' && isFleeting(finding) ? this.fleeting(key) : undefined)
     if (likely !== undefined || !finding.reduction) return likely
     const before = () => featuresOfCase({ ...plan, steps: plan.steps.slice(0, -1) })
@@ -178,6 +177,11 @@ export class Causes {
       this.find([finding.attribution?.diagnosis === RIGHT_ROWS && COMPUTES_WRONG], featuresOfDigest)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
     return this.lastLike(first) ?? this.fleeting(key)
+  }
+
+  /** A cause with which concurrent clients may show this. */
+  behindClients(plan: Plan, key: DifferenceKey): string | undefined {
+    return this.find(behindClientsOf(plan, key), () => NOTHING)
   }
 
   /** The cause of the last finding that looked like this difference. */
@@ -204,7 +208,7 @@ export class Causes {
       this.explain(id, errorsOf(key, needs))
       if (tellingIn(needs).length > 0) this.explain(id, [errorOf(key)], needs)
       const isOfTwo = finding.reduction?.minimal && !plan.clients && plan.sessions.length > 1
-      if (isOfTwo && family === OF_CONTENTS) this.explain(id, [BETWEEN_SESSIONS])
+      if (isOfTwo && isOfRows(key.kind)) this.explain(id, [BETWEEN_SESSIONS])
       const isStored = write !== undefined || key.kind === 'state'
       if (isStored && tellingIn(needs).length > 0) this.explain(id, [STORES_WRONG], needs)
       if (computed && !selectsValue(plan, key)) this.explain(id, [COMPUTES_WRONG], needs)

@@ -233,26 +233,33 @@ export class Findings {
   async next(isUrgentFirst = false): Promise<boolean> {
     const waiting = this.queue.take(isUrgentFirst)
     if (!waiting) return false
-    const { difference } = waiting
-    const cause = this.explaining(difference)
-    if (cause !== undefined) {
-      this.again(cause, waiting)
-      return true
-    }
     const startedMs = this.options.nowMs()
     try {
-      await this.losses.during(waiting, () => this.lookInto(waiting))
-      const found = this.explaining(difference)
-      for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
-      for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
-    } catch (error) {
-      // Otherwise a run that ends during its only investigation would be green.
-      if (!this.losses.isInvestigated) this.queue.add(waiting)
-      throw error
+      await this.causeOf(waiting)
     } finally {
       this.spentMs += this.options.nowMs() - startedMs
     }
     return true
+  }
+
+  private async causeOf(waiting: WaitingDifference): Promise<Cause | undefined> {
+    const { difference } = waiting
+    const explained = this.explaining(difference)
+    if (explained !== undefined) {
+      this.again(explained, waiting)
+      return explained
+    }
+    try {
+      const cause = await this.losses.during(waiting, () => this.lookInto(waiting))
+      const found = this.explaining(difference)
+      for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
+      for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
+      return cause
+    } catch (error) {
+      // Otherwise a run that ends during its only investigation would be green.
+      if (!this.losses.isInvestigated) this.queue.add(waiting)
+      throw error
+    }
   }
 
   /** What was never answered is a finding even if it cannot be run again. The other differences are only listed. */
@@ -309,13 +316,17 @@ export class Findings {
     this.record.finding(finding, cause, waiting)
   }
 
-  private lookInto(waiting: WaitingDifference): Promise<void> {
+  private lookInto(waiting: WaitingDifference): Promise<Cause | undefined> {
     const { sides, options, causes, writes, stale } = this
     const { from } = waiting
     const place: InvestigatorPlace = {
       ...{ sides, known: options.known, causes, writes, stale, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from, true),
-      recognises: (trial) => this.recognises(trial, from),
+      explaining: (one) => one.known ?? this.explaining(one),
+      lookInto: async (one) => {
+        const like = this.queue.takeLike(one)
+        return like && this.causeOf(like)
+      },
       again: (cause) => this.again(cause, waiting, true),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
       tell: (cause, told) => this.record.finding(told, cause, waiting),
@@ -345,10 +356,7 @@ export class Findings {
     this.queue.forget(seen, fromStep)
   }
 
-  private conclude(
-    waiting: WaitingDifference,
-    conclusion: InvestigationResult,
-  ): string | undefined {
+  private conclude(waiting: WaitingDifference, conclusion: InvestigationResult): Cause | undefined {
     const { difference, from } = waiting
     if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
@@ -356,7 +364,10 @@ export class Findings {
     const smallest = keyOfFinding(conclusion, this.sides)
     const known = this.options.known.ofFinding(conclusion, smallest)
     this.options.known.learn(difference.key, known)
-    if (known) return void this.record.accepted(occurrenceOf(known, smallest, true), from)
+    if (known) {
+      this.record.accepted(occurrenceOf(known, smallest, true), from)
+      return known
+    }
     // It proves nothing about others that look like it, and none of them is left out.
     if (conclusion.status === 'unconfirmed')
       return void this.record.finding(conclusion, conclusion.id, waiting)

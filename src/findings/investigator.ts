@@ -1,7 +1,8 @@
 import { causeOf } from '../model/diagnoses.js'
-import { gravityOf } from '../model/gravity.js'
+import { gravityOf, isOfRows } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { elsewhereText } from '../report/findings.js'
+import { unlessCutShort } from '../trial/cut-short.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
@@ -11,7 +12,6 @@ import { imitatedFault } from './attribution/diagnosis.js'
 import type { Causes } from './causes.js'
 import type { CaseDifference } from './differences.js'
 import { WriteKind } from './identity/write-kind.js'
-import type { MismatchTrial } from './investigate/candidates.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
 import {
   type Investigation,
@@ -20,7 +20,7 @@ import {
   repeating,
   withShortTimeout,
 } from './investigate/investigate.js'
-import { oneAfterAnother } from './investigate/one-after-another.js'
+import { interleaved, oneAfterAnother, type Replay } from './investigate/lockstep.js'
 import {
   asStale,
   STALENESSES,
@@ -64,16 +64,18 @@ export interface InvestigatorPlace {
   readonly origin: CaseId | undefined
   /** Takes a further trial of the case, with whatever it shows. */
   readonly consider: (trial: Trial) => Promise<unknown>
-  /** Whether all that a further trial shows is accepted or explained. */
-  readonly recognises: (trial: Trial) => boolean
+  /** The cause of a difference, if it is known without a run. */
+  readonly explaining: (difference: CaseDifference) => Cause | undefined
+  /** Looks into a difference of a further trial out of turn. */
+  readonly lookInto: (difference: CaseDifference) => Promise<Cause | undefined>
   /** Counts the difference with its cause. */
   readonly again: (cause: Cause) => void
   /** Counts the wrong rows of a trial, from a step on, with the cause that has left them. */
   readonly follows: (cause: Cause, trial: Trial, fromStep: number) => void
   /** Reports the difference as it was seen, beside its cause. */
   readonly tell: (cause: string, told: Finding) => void
-  /** Takes the result. Gives the id of its cause, where it is a finding that may explain others. */
-  readonly conclude: (result: InvestigationResult) => string | undefined
+  /** Takes the result. Gives its cause, where it is accepted or a finding that may explain others. */
+  readonly conclude: (result: InvestigationResult) => Cause | undefined
 }
 
 /** Looks into one difference, and runs as little as the causes that are known allow. */
@@ -92,21 +94,72 @@ export class Investigator {
     this.investigation = withShortTimeout(this.found, all)
   }
 
-  async run(): Promise<void> {
-    const { place, found, investigation } = this
+  async run(): Promise<Cause | undefined> {
+    const { place, found } = this
+    if (found.trial.evidence.concurrent) return this.ofClients()
     const diagnosed = await this.reached(() => this.diagnosedCause())
-    if (diagnosed) return place.again(diagnosed)
-    for (const one of STALENESSES) if (await this.reached(() => this.isStale(one))) return
-    const inTurn = () => this.reached(() => oneAfterAnother(found, place.sides, investigation))
-    const apart = await inTurn()
-    if (apart && place.recognises(apart.trial)) return
-    if (await this.followsFrom(place.writes, apart ?? found)) return
-    // The replay replaces the concurrent run only if it shows the same mismatch twice.
-    if (apart && placeOf(apart) === placeOf(await inTurn()))
-      return void (await place.consider(apart.trial))
+    if (diagnosed) {
+      place.again(diagnosed)
+      return diagnosed
+    }
+    for (const one of STALENESSES) {
+      const stale = await this.reached(() => this.staleCause(one))
+      if (stale) return stale
+    }
+    return (await this.followsFrom(place.writes)) ?? this.concluded()
+  }
+
+  private async concluded(): Promise<Cause | undefined> {
     const result = await this.reached(() => this.investigated())
-    const cause = place.conclude(result)
-    if (cause !== undefined && result.kind === 'finding') await this.lookBehind(result, cause)
+    const cause = this.place.conclude(result)
+    if (typeof cause === 'string' && result.kind === 'finding') await this.lookBehind(result, cause)
+    return cause
+  }
+
+  /** Concurrent clients cannot be reduced, and a replay of their statements can. So its cause is theirs. */
+  private async ofClients(): Promise<Cause | undefined> {
+    const { place, found, investigation } = this
+    const kind = found.mismatch.mismatch
+    // An error or an outage says nothing that its replay does not.
+    if (!isOfRows(kind)) return (await this.shownBy(oneAfterAnother)) ? undefined : this.concluded()
+    const brief = { ...investigation, isBriefIfFlaky: true }
+    const told = await investigate(found, place.origin, place.sides, brief)
+    if (told.kind !== 'finding' || this.accepting(told)) return place.conclude(told)
+    const cause = await unlessCutShort(async () => {
+      const alone = await this.causeIn(oneAfterAnother)
+      const { key } = this.waiting.difference
+      const any =
+        alone ??
+        place.causes.behindClients(told.case.plan, key) ??
+        (await this.causeIn(interleaved))
+      // An accepted difference between transactions is no reason to accept a lost commit.
+      return typeof any === 'string' ? any : alone
+    })
+    if (!cause) return this.concluded()
+    if (typeof cause === 'string' && gravityOf(kind) === 0) place.tell(cause, told)
+    else place.again(cause)
+    return cause
+  }
+
+  private async causeIn(order: typeof interleaved): Promise<Cause | undefined> {
+    const shown = await this.shownBy(order)
+    return shown && (this.place.explaining(shown) ?? this.place.lookInto(shown))
+  }
+
+  /** A replay counts only if its difference has a known cause or shows twice. Then its differences are put into the queue. */
+  private async shownBy(order: typeof interleaved): Promise<CaseDifference | undefined> {
+    const { place, found, investigation } = this
+    const replay = () => this.reached(() => order(found, { ...place, investigation }))
+    const first = await replay()
+    if (!first) return undefined
+    if (!place.explaining(first.difference) && placeOf(first) !== placeOf(await replay()))
+      return undefined
+    await place.consider(first.trial)
+    return first.difference
+  }
+
+  private accepting(finding: Finding): KnownCase | undefined {
+    return this.place.known.ofFinding(finding, keyOfFinding(finding, this.place.sides))
   }
 
   private get found() {
@@ -119,8 +172,7 @@ export class Investigator {
     const { causes, known, sides } = this.place
     const { evidence, mismatch, oracle } = this.waiting.difference
     const isAny = causes.hasDiagnosis || known.hasDiagnosis
-    if (!isAny || isSureAtOnce(mismatch) || evidence.concurrent || oracle.judgesSubjectAlone)
-      return undefined
+    if (!isAny || isSureAtOnce(mismatch) || oracle.judgesSubjectAlone) return undefined
     const found = upToMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
     // The status shows whether a BEGIN had an effect, so it must not be masked.
     const { subject, ...rest } = found.trial.evidence
@@ -143,9 +195,7 @@ export class Investigator {
     const patient = mayBeKnown && { reduceBudgetMs, isBriefIfFlaky: false }
     const how = { ...investigation, oracles, ...patient }
     const found = await investigate(alone, origin, sides, how)
-    if (found.kind !== 'finding') return found
-    const isKnown = mayBeKnown && known.ofFinding(found, keyOfFinding(found, sides))
-    if (isKnown) return found
+    if (found.kind !== 'finding' || (mayBeKnown && this.accepting(found))) return found
     const search = { sides, investigation }
     const finding = await withWrite(await orWrongCheck(found, sides, how), search)
     return triedOnBaseline(finding, oracles, how)
@@ -155,67 +205,50 @@ export class Investigator {
    * Counts the difference with a known cause that leaves wrong rows, if such a write of its case does so. The case then runs
    * without those writes, so that another fault in it still shows.
    */
-  private async followsFrom(
-    writes: readonly WrongWrite[],
-    inTurn: MismatchTrial,
-  ): Promise<boolean> {
-    const { place, waiting, investigation } = this
-    const { sides } = place
-    const { plan, concurrent } = inTurn.trial.evidence
-    if (!mayFollowWrite(waiting.difference.key) || concurrent) return false
-    const write = await this.reached(() => this.wrongOf(writes, inTurn))
-    if (!write) return false
-    const { cause, kind, stepIndex } = write
-    const { evidence } = waiting.trial
-    // A lost or doubled commit of concurrent clients is still reported, under this cause and without another run.
-    const isGrave = evidence.concurrent && gravityOf(waiting.difference.key.kind) === 0
-    if (isGrave && typeof cause === 'string') {
-      const brief = { ...investigation, isBriefIfFlaky: true }
-      const told = await investigate(this.found, place.origin, sides, brief)
-      if (told.kind === 'finding') place.tell(cause, told)
-    }
-    place.follows(cause, waiting.trial, evidence.concurrent ? 0 : stepIndex)
-    await place.consider(await this.tried(kind.leftOutOf(plan)))
-    return true
+  private async followsFrom(writes: readonly WrongWrite[]): Promise<Cause | undefined> {
+    const { difference, trial } = this.waiting
+    if (!mayFollowWrite(difference.key)) return undefined
+    const write = await this.reached(() => this.wrongOf(writes))
+    if (!write) return undefined
+    this.place.follows(write.cause, trial, write.stepIndex)
+    await this.place.consider(await this.tried(write.kind.leftOutOf(trial.evidence.plan)))
+    return write.cause
   }
 
   /**
    * Counts the difference with a fault that its small question shows, if the workaround removes it. The question is what is
    * reported. Another fault in the case still shows in the run with the workaround.
    */
-  private async isStale(staleness: Staleness): Promise<boolean> {
+  private async staleCause(staleness: Staleness): Promise<Cause | undefined> {
     const { place, waiting, investigation } = this
     const { difference, trial } = waiting
     const isAnswered = gravityOf(difference.key.kind) !== gravityOf('crash')
-    if (trial.evidence.concurrent || !isAnswered || !staleness.mayCause(difference, place.sides))
-      return false
+    if (!isAnswered || !staleness.mayCause(difference, place.sides)) return undefined
     const where = { ...place, investigation }
     const asked = place.stale.has(staleness) ? undefined : await staleAnswer(staleness, where)
     if (!asked && !place.stale.get(staleness)) {
       place.stale.set(staleness, undefined)
-      return false
+      return undefined
     }
     const without = await workedAround(staleness, waiting, where)
-    if (!without) return false
-    if (asked && (await this.isAcceptedAsItIs())) return true
+    if (!without) return undefined
+    const accepted = asked && (await this.acceptedAsItIs())
+    if (accepted) return accepted
     if (asked) place.stale.set(staleness, await this.reported(staleness, { ...waiting, ...asked }))
     const cause = place.stale.get(staleness)
-    if (!cause) return false
+    if (!cause) return undefined
     place.follows(cause, trial, difference.mismatch.stepIndex ?? Infinity)
     await place.consider(without)
-    return true
+    return cause
   }
 
   /** Earlier versions have accepted a stale answer by its smallest statement, or by the write before it. */
-  private async isAcceptedAsItIs(): Promise<boolean> {
-    const { known, sides, writes, conclude } = this.place
-    const accepted = writes.filter(({ cause }) => typeof cause !== 'string')
-    if (await this.followsFrom(accepted, this.found)) return true
-    const own = known.mayBecomeKnown(this.waiting.difference.key) && (await this.investigated())
-    if (own === false || own.kind !== 'finding' || !known.ofFinding(own, keyOfFinding(own, sides)))
-      return false
-    conclude(own)
-    return true
+  private async acceptedAsItIs(): Promise<Cause | undefined> {
+    const { known, writes, conclude } = this.place
+    const write = await this.followsFrom(writes.filter(({ cause }) => typeof cause !== 'string'))
+    if (write || !known.mayBecomeKnown(this.waiting.difference.key)) return write
+    const own = await this.investigated()
+    return own.kind === 'finding' && this.accepting(own) ? conclude(own) : undefined
   }
 
   private async reported(staleness: Staleness, asked: WaitingDifference) {
@@ -225,14 +258,13 @@ export class Investigator {
     const found = await investigate(alone, place.origin, place.sides, how)
     if (found.kind !== 'finding') return undefined
     const finding = asStale(staleness, found, this.waiting.trial.evidence.plan)
-    const id = place.conclude(await triedOnBaseline(finding, alone.oracles, how))
-    return id ?? place.known.ofFinding(finding, keyOfFinding(finding, place.sides))
+    return place.conclude(await triedOnBaseline(finding, alone.oracles, how))
   }
 
-  private async wrongOf(writes: readonly WrongWrite[], inTurn: MismatchTrial) {
+  private async wrongOf(writes: readonly WrongWrite[]) {
     const search = { sides: this.place.sides, investigation: this.investigation }
     for (const { cause, kind } of writes) {
-      const stepIndex = await wrongWriteOf(kind, inTurn, search)
+      const stepIndex = await wrongWriteOf(kind, this.found, search)
       // Once an accepted fault is mended, it must not stand for a new one of such writes.
       const isThere = () => typeof cause === 'string' || isStillWrong(kind, search)
       if (stepIndex !== undefined && (await isThere())) return { cause, kind, stepIndex }
@@ -254,7 +286,7 @@ export class Investigator {
     // The answers of a smallest case are equal for many faults, so they are logged only where `known add` cannot name the write.
     if (!isMinimal || !kind.isTelling)
       place.follows(cause, await this.tried(finding.case.plan), write.stepIndex)
-    await this.followsFrom([{ cause, kind }], this.found)
+    await this.followsFrom([{ cause, kind }])
   }
 
   private tried(plan: Plan): Promise<Trial> {
@@ -267,7 +299,7 @@ export class Investigator {
   }
 }
 
-function placeOf(shown: MismatchTrial | undefined): string {
-  const { mismatch, stepIndex } = shown?.mismatch ?? {}
+function placeOf(shown: Replay | undefined): string {
+  const { mismatch, stepIndex } = shown?.difference.mismatch ?? {}
   return JSON.stringify([mismatch, stepIndex])
 }

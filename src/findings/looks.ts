@@ -103,6 +103,13 @@ const OF_ROWS = /error constraint|counts n rows|suspends a page/
 /** A constraint that is violated only at the COMMIT gives an error of the class `transaction`. */
 const AT_COMMIT = /Failed to commit: .*constraint/
 
+/** The subject acknowledges a write that must fail because of another one: which conflict it misses. */
+export function missedConflictOf({ shows, change = '' }: DifferenceKey): Look {
+  if (!/^(?:done|rows) where error (?:constraint|transaction) /.test(shows)) return undefined
+  if (/duplicate key/i.test(change)) return 'missed: a duplicate key'
+  return /conflict/i.test(change) && 'missed: a write conflict'
+}
+
 /** The type of the wrong value, without the lists around it. */
 export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
   const [type] =
@@ -154,6 +161,7 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
     (key.shows === 'done where rows was right' || key.fault === NO_RESULT) && NO_RESULT,
     plan.steps.length === 1 && signOf(key),
     refusedOf(plan, key),
+    missedConflictOf(key),
     // A value may be wrong only beside another column, and many types can be that one.
     isLiteral && mannerOf(key) && `${symptomOf(key)} by ${deliveryOf(plan)}`,
     ...valueFaults(plan, key),
@@ -238,6 +246,7 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
       .replace(DESCRIBED_AS_BINARY, 'described as binary'),
   // In a text of several statements, `shows` may be of another one than that with the error.
   'error-class': ({ fault }) => fault,
+  type: ({ fault }) => fault,
   // Several oracles notice that an error aborts its transaction, each in its own words.
   status: ({ change }) => change?.startsWith('an error ') && change,
 }

@@ -98,10 +98,11 @@ export class Losses {
   }
 
   /** Looks into a difference. If the server may have ended by it, what is lost meanwhile is no news. */
-  async during(waiting: WaitingDifference, act: () => Promise<void>): Promise<void> {
+  async during<T>(waiting: WaitingDifference, act: () => Promise<T>): Promise<T> {
     if (isSureAtOnce(waiting.difference.mismatch)) this.investigated = waiting
-    await act()
+    const result = await act()
     this.investigated = undefined
+    return result
   }
 
   /**

@@ -58,8 +58,14 @@ export class Queue {
     if (!next) return undefined
     const symptom = symptomIn(next)
     this.taken.set(symptom, (this.taken.get(symptom) ?? 0) + 1)
-    this.waiting.delete(formOf(next.difference.key))
-    return next
+    return this.takeLike(next.difference)
+  }
+
+  /** The one of this form, out of turn. */
+  takeLike({ key }: CaseDifference): WaitingDifference | undefined {
+    const like = this.waiting.get(formOf(key))
+    this.waiting.delete(formOf(key))
+    return like
   }
 
   /** Removes the differences of one trial, from this step on. */

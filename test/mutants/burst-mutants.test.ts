@@ -3,7 +3,8 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { acknowledgedWrites } from '../../oracles/acknowledged-writes/acknowledged-writes.js'
 import { MUTANTS, type MutantName } from '../../src/faults/mutants.js'
-import { oneAfterAnother } from '../../src/findings/investigate/one-after-another.js'
+import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
+import { oneAfterAnother } from '../../src/findings/investigate/lockstep.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { MismatchKind } from '../../src/model/verdict.js'
@@ -57,7 +58,10 @@ async function stepsAlone(mutant: MutantName, burst: Plan, lie: Lie = () => unde
     const trial = await tryPlan(burst, on, [acknowledgedWrites], settings)
     const found = mismatchOf(trial)
     if (!found) continue
-    const alone = await oneAfterAnother({ ...found, trial }, lying, all)
+    const alone = await oneAfterAnother(
+      { ...found, trial },
+      { sides: lying, known: new KnownDifferences([]), investigation: all },
+    )
     return alone?.trial.evidence.plan.steps.length ?? 'none'
   }
   return undefined

@@ -186,3 +186,13 @@ test('a wrong status is the difference, and not the COMMIT that seems wrong afte
     expect(found).toMatchObject({ all: [{ key: { kind: 'status' } }], blockedAt: 1 })
   }
 })
+
+test('a lost precision has one cause, also in a list, where only two deliveries show it', async () => {
+  const inBothWays = (type: string, at: number) =>
+    ['simple', 'extended'].map(
+      (way) => `-- @delivery ${way}\n-- @same q${at}\nSELECT NULL::${type} AS v;`,
+    )
+  const text = ['DECIMAL', 'DECIMAL[]'].flatMap(inBothWays).join('\n')
+  expect((await tried('precision-not-described', text)).all).toHaveLength(2)
+  expect((await lookedInto('precision-not-described', text)).causes).toBe(1)
+})

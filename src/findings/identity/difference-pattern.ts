@@ -52,7 +52,7 @@ export function differencePattern(
     case 'protocol':
       return brokenProtocol(evidence, mismatch)
     case 'type':
-      return { how: typesText(evidence, mismatch), inside: [] }
+      return { how: typesText(evidence, mismatch), inside: [], ...ofPrecision(mismatch) }
     case 'server-report':
       return { how: mismatch.summary, inside: [] }
     case 'lost-commit':
@@ -275,6 +275,13 @@ function typesText(evidence: Evidence, mismatch: Mismatch): string {
     return text.slice(named ? named.name.length + 1 : 0).replaceAll(/\([\d, ]*\)/g, '')
   })
   return types.join(' became ')
+}
+
+/** The oracle `wire` sees a lost precision as two deliveries whose types differ only in their modifiers. */
+function ofPrecision({ summary, reference, subject }: Mismatch): Pick<DifferencePattern, 'fault'> {
+  const bare = (types: string) => lastLine(types).replaceAll(/ modifier \d+/g, '')
+  const isLost = summary.endsWith('lost its precision') || bare(reference) === bare(subject)
+  return isLost ? { fault: 'no precision' } : {}
 }
 
 function lastLine(text: string): string {

@@ -12,11 +12,10 @@ import type { FoundMismatch } from '../identity/signature.js'
 export function upToMismatch(found: FoundMismatch, sides: Sides): FoundMismatch {
   const { trial, oracle, mismatch } = found
   const { evidence } = trial
-  const length = lengthUpTo(evidence.plan, mismatch.stepIndex)
-  if (length === evidence.plan.steps.length || evidence.concurrent || evidence.plan.clients)
-    return found
+  const cut = cutAfter(evidence, mismatch.stepIndex)
+  if (cut === evidence || evidence.concurrent || evidence.plan.clients) return found
   const oracles = trial.verdicts.map((verdict) => verdict.oracle)
-  const short = judged(cutTo(evidence, length), sides, oracles)
+  const short = judged(cut, sides, oracles)
   const same = mismatchesIn(oracle.judge(short.evidence, sides.profile)).find((one) =>
     isSame(one, mismatch),
   )
@@ -35,8 +34,10 @@ function lengthUpTo({ steps }: Plan, stepIndex: number | undefined): number {
   return length
 }
 
-function cutTo(evidence: Evidence, length: number): Evidence {
+export function cutAfter(evidence: Evidence, stepIndex: number | undefined): Evidence {
   const { plan, reference, subject } = evidence
+  const length = lengthUpTo(plan, stepIndex)
+  if (length === plan.steps.length) return evidence
   return {
     ...evidence,
     plan: { ...plan, steps: plan.steps.slice(0, length) },

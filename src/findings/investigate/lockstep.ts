@@ -1,0 +1,136 @@
+import { isOutage } from '../../judge/outage.js'
+import type { ClientEvent } from '../../model/client.js'
+import { isOfRows } from '../../model/gravity.js'
+import type { Concurrent, History } from '../../model/history.js'
+import type { Plan, Step } from '../../model/plan.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { isAbsent } from '../../targets/absent.js'
+import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
+import { judged, tryPlan } from '../../trial/trial.js'
+import { differencesIn, isSurvived } from '../differences.js'
+import { isOfReporting } from '../identity/difference-key.js'
+import type { FoundMismatch } from '../identity/signature.js'
+import type { LookPlace } from '../isolate.js'
+import { missedConflictOf } from '../looks.js'
+import type { WaitingDifference } from '../queue.js'
+import { isUnanswered } from '../unanswered.js'
+import { cutAfter } from './up-to-mismatch.js'
+
+/** About the most statements that are replayed. Thousands take minutes, and such a case cannot be reduced in time. */
+const STATEMENTS_MAX = 500
+
+/** A replay without concurrency, and the difference in it that may explain what the clients have shown. */
+export type Replay = Pick<WaitingDifference, 'trial' | 'difference'>
+
+/** Replays one client after the other. What shows then is the fault of a statement, which a client meets without the others. */
+export async function oneAfterAnother(
+  { trial: { evidence }, oracle, mismatch: { stepIndex, summary, mismatch: kind } }: FoundMismatch,
+  place: LookPlace,
+): Promise<Replay | undefined> {
+  const { plan, concurrent } = evidence
+  if (!concurrent || oracle.needsRepetition) return undefined
+  const isInOrder = stepIndex !== undefined || concurrent.positions.some((at) => at !== undefined)
+  const events = byClient(concurrent)
+  const steps = isInOrder
+    ? plan.steps.slice(0, Math.min(STATEMENTS_MAX, (stepIndex ?? Infinity) + 1))
+    : [...plan.steps, ...events.flatMap(stepOf)]
+  const { trial, all } = await replayed({ ...plan, steps }, place)
+  // A wrong tag is in every replay, and is not why a commit was lost. Binary in place of text is why a value is misread.
+  const shown = all.filter((one) => {
+    const { key } = one
+    if (isOutage({ summary })) return key.kind === kind && !isOfReporting(key) && !isSurvived(one)
+    return key.kind === kind || !isOfReporting(key) || (kind === 'value' && key.fault === 'binary')
+  })
+  const isWrong = ({ records }: History) => {
+    const clients = [answeredBy(records.slice(plan.steps.length), events)]
+    const told = { ...evidence, concurrent: { ...concurrent, clients } }
+    return oracle.judge(told, place.sides.profile).kind === 'mismatch'
+  }
+  const difference = shown.find(({ known }) => !known) ?? shown[0]
+  if (!difference) return undefined
+  const isAlike = isInOrder || [kind, ...shown.map(({ key }) => key.kind)].every(isOfRows)
+  // Where the clients would have sent something else, the reference seems to be wrong, too.
+  const { reference, subject } = trial.evidence
+  return isAlike || (isWrong(subject) && !isWrong(reference)) ? { trial, difference } : undefined
+}
+
+/**
+ * Replays the statements of all clients in the order of their answers, so that their transactions overlap again. DuckDB lets no
+ * writer wait, so it has one right answer for each of them. Gives the first wrong rows, or the first conflict that is not refused.
+ */
+export async function interleaved(
+  found: FoundMismatch,
+  place: LookPlace,
+): Promise<Replay | undefined> {
+  const { concurrent, faults } = found.trial.evidence
+  const { reference, subject } = place.sides
+  const canReplay = !isAbsent(reference.facts) && !reference.writersWait && !subject.writersWait
+  // A replay kills no node, so it cannot explain what was lost at a kill.
+  if (!concurrent || !canReplay || faults) return undefined
+  const { clients, ...plan } = concurrent.plan
+  const sent = byClient(concurrent).filter((event) => event.kind === 'statement')
+  // A BEGIN moves to the next statement of its client, because a server may take the snapshot at either.
+  const turns = sent.map((event, at) => {
+    const next = statementKind(event.statement.sql) === 'BEGIN' ? sent[at + 1] : undefined
+    return { event, atNs: (next?.session === event.session ? next : event).completedNs }
+  })
+  turns.sort((one, other) => Number(one.atNs - other.atNs))
+  const steps = [
+    ...plan.steps.slice(0, clients?.[0]?.at),
+    ...turns.flatMap((one) => stepOf(one.event)),
+  ]
+  // On a server with a pool of connections, this order may block for ever. That is no finding.
+  const { oracles, settings: usual } = place.investigation
+  const timeoutMs = Math.min(usual.timeoutMs, LONG_SILENCE_MS)
+  const investigation = { oracles, settings: { ...usual, timeoutMs, onLost: undefined } }
+  const { trial, all } = await replayed({ ...plan, steps }, { ...place, investigation })
+  if (all.some((one) => isUnanswered(one.mismatch))) return undefined
+  const difference = all.find(
+    ({ key, known }) =>
+      !known && (isOfRows(key.kind) ? !isOfReporting(key) : missedConflictOf(key)),
+  )
+  if (!difference) return undefined
+  // The sides have other transactions from there on, so later differences prove nothing.
+  const evidence = cutAfter(trial.evidence, difference.mismatch.stepIndex)
+  return { trial: judged(evidence, place.sides, oracles), difference }
+}
+
+async function replayed(plan: Plan, { sides, known, investigation }: LookPlace) {
+  const { oracles, settings } = investigation
+  const trial = await tryPlan({ ...plan, features: [] }, sides, oracles, settings)
+  return { trial, all: differencesIn(trial, sides.profile, known).all }
+}
+
+/** The first events of each client together. Who ended last comes last, because it reads what the others have written. */
+function byClient({ clients }: Concurrent): readonly ClientEvent[] {
+  const bySession = new Map<string, ClientEvent[]>()
+  for (const event of clients.flat()) {
+    const events = bySession.get(event.session) ?? []
+    events.push(event)
+    bySession.delete(event.session)
+    bySession.set(event.session, events)
+  }
+  const share = STATEMENTS_MAX / bySession.size
+  return [...bySession.values()].flatMap((events) => {
+    // A transaction that stayed open would be in the way of the next client.
+    const last = events.findIndex(
+      (event, at) => at >= share && event.kind === 'statement' && (event.status ?? 'I') === 'I',
+    )
+    return last < 0 ? events : events.slice(0, last + 1)
+  })
+}
+
+function stepOf(event: ClientEvent): readonly Step[] {
+  if (event.kind !== 'statement') return []
+  return [{ kind: 'statement', session: event.session, statement: event.statement }]
+}
+
+function answeredBy(
+  records: History['records'],
+  events: readonly ClientEvent[],
+): readonly ClientEvent[] {
+  const answers = records.values()
+  return events.map((event) =>
+    event.kind === 'statement' ? { ...event, ...answers.next().value } : event,
+  )
+}

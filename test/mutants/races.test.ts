@@ -1,0 +1,87 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
+import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
+import { INVESTIGATION } from '../../bench/sides.js'
+import { differential } from '../../oracles/differential/differential.js'
+import { isolation } from '../../oracles/isolation/isolation.js'
+import { PROGRAMS } from '../../src/cli/registry.js'
+import type { MutantName } from '../../src/faults/mutants.js'
+import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
+import { interleaved } from '../../src/findings/investigate/lockstep.js'
+import { lookIntoCase } from '../../src/findings/whole-case.js'
+import { planOf } from '../../src/generate/sample.js'
+import { assert } from '../../src/model/errors.js'
+import { mismatchOf, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { transactions } from '../../workloads/transactions/transactions.js'
+import { accepted } from '../unit/findings/accepted.js'
+import { FROM, Recorded } from '../unit/findings/recorded.js'
+import { shownBy } from './shown-by.js'
+
+const MUTANT = 'lost-race-answered-ok'
+const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
+const oracles = [isolation, differential]
+const NONE = new KnownDifferences([])
+
+let mutants: MutantSides
+/** A run in which concurrent clients have lost a commit. */
+let lost: Trial
+
+beforeAll(async () => {
+  mutants = await MutantSides.open({ nodes: 1 })
+  const sides = await mutants.with(MUTANT)
+  const plan = planOf(transactions, contextOf(sides), 1n)
+  const shown = await shownBy(async () => {
+    const trial = await tryPlan(plan, sides, oracles, settings)
+    return mismatchOf(trial)?.mismatch.mismatch === 'lost-commit' ? trial : undefined
+  })
+  assert(shown !== undefined, 'no run has lost a commit')
+  lost = shown
+})
+afterAll(() => mutants.close())
+
+async function lookedInto(trial: Trial, mutant: MutantName | undefined, known = NONE) {
+  // The clock stands still, so that no reduction ends early.
+  const time = { confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 }
+  const options = { ...INVESTIGATION, ...time, settings, oracles, known }
+  const record = new Recorded()
+  await lookIntoCase(trial, FROM, { sides: await mutants.with(mutant), options, record })
+  const causes = record.findings.filter(({ id }, at) => id === record.causes[at])
+  return { ...record, causes, kinds: causes.map(({ mismatch }) => mismatch.mismatch) }
+}
+
+test('a lost commit of concurrent clients is reported under a short script with two sessions', async () => {
+  const { causes, findings } = await lookedInto(lost, MUTANT)
+  expect(findings.map(({ mismatch }) => mismatch.mismatch)).toEqual(['outcome', 'lost-commit'])
+  expect(causes).toHaveLength(1)
+  expect(causes[0]?.mismatch.reference).toContain('Conflict on update')
+  expect(causes[0]?.case.plan.clients).toBeUndefined()
+  expect(causes[0]?.case.plan.steps.length).toBeLessThan(10)
+})
+
+test('it stays a finding of its own where the replay agrees', async () => {
+  expect((await lookedInto(lost, undefined)).kinds).toEqual(['lost-commit'])
+})
+
+test('it stays a finding where the difference of the replay is accepted', async () => {
+  const known = new KnownDifferences([
+    accepted('kind=outcome skeleton=any shows="done where error transaction was right"'),
+  ])
+  expect((await lookedInto(lost, MUTANT, known)).kinds).toEqual(['lost-commit'])
+})
+
+test('no replay adds a finding where the lost commit is accepted', async () => {
+  const known = new KnownDifferences([
+    accepted('kind=lost-commit skeleton=any shows="lost-commit"'),
+  ])
+  expect((await lookedInto(lost, MUTANT, known)).findings).toEqual([])
+})
+
+test('a race does not explain what was lost at a kill', async () => {
+  const found = mismatchOf(lost)
+  assert(found !== undefined, 'the run has a mismatch')
+  const sides = await mutants.with(MUTANT)
+  const place = { sides, known: NONE, investigation: { oracles, settings } }
+  const killed = { ...lost, evidence: { ...lost.evidence, faults: 'kill' } }
+  expect(await interleaved({ ...found, trial: lost }, place)).toBeDefined()
+  expect(await interleaved({ ...found, trial: killed }, place)).toBeUndefined()
+})
