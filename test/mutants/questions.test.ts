@@ -55,6 +55,8 @@ test.each<[MutantName, string]>([
   ['lost-race-answered-ok', 'SELECT i FROM u'],
   ['failed-batch-keeps-beginning', 'UPDATE t SET i = 3'],
   ['any-value-of-another-group', 'any_value(i)'],
+  ['aborted-commit-keeps', '(i) VALUES (2)'],
+  ['aborted-commit-says-commit', '(i) VALUES (2)'],
   ['stale-plan-after-ddl', 'ADD COLUMN d DATE'],
 ])('a small question shows %s', async (mutant, text) => {
   const asked = QUESTIONS.filter((plan) => statementsOf(plan).some(({ sql }) => sql.includes(text)))
