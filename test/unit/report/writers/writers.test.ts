@@ -185,7 +185,8 @@ test('a secret is in no file, whatever it was written into', () => {
     const text = readFileSync(join(file.parentPath, file.name), 'utf8')
     const unpacked = (text.match(/ge1:[\w-]+/g) ?? []).map(decodeText)
     blobs.push(...unpacked)
-    const outside = text.replaceAll(/ge1:[\w-]+/g, '')
+    // The random name of the temporary folder may have two letters of the secret.
+    const outside = text.replaceAll(/ge1:[\w-]+/g, '').replaceAll(out, '')
     for (const shown of [outside, ...unpacked]) expect(shown).not.toMatch(/k9|Zq|w7/)
   }
   expect(blobs.length).toBeGreaterThan(3)
