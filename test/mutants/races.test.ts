@@ -4,6 +4,7 @@ import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { differential } from '../../oracles/differential/differential.js'
 import { isolation } from '../../oracles/isolation/isolation.js'
+import { replayKnown } from '../../src/cli/commands/known/known-check.js'
 import { PROGRAMS } from '../../src/cli/registry.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
@@ -84,4 +85,13 @@ test('a race does not explain what was lost at a kill', async () => {
   const killed = { ...lost, evidence: { ...lost.evidence, faults: 'kill' } }
   expect(await interleaved({ ...found, trial: lost }, place)).toBeDefined()
   expect(await interleaved({ ...found, trial: killed }, place)).toBeUndefined()
+})
+
+test('known check sees an accepted lost commit again, whatever statements its excerpt had', async () => {
+  const one = accepted('oracle=isolation kind=lost-commit skeleton="" types="" shows="lost-commit"')
+  const plan = lost.evidence.concurrent?.plan
+  assert(plan !== undefined, 'the run has clients')
+  const flags = { subject: `lab:nodes=1,mutant=${MUTANT}`, quiet: true }
+  const replayed = await replayKnown([{ ...one, case: { ...one.case, plan } }], flags)
+  expect(replayed.get(one.name)?.shows).toBe('differs')
 })

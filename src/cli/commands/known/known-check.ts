@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { Config } from '../../../config/config.js'
 import { parseCount } from '../../../config/duration.js'
 import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
@@ -125,7 +126,7 @@ export interface KnownReplayResult {
 type ByName = ReadonlyMap<string, KnownReplayResult>
 
 /** Some differences show only now and then, so a case counts as agreeing after this many runs. */
-const AGREES_TIMES = 3
+const AGREES_TIMES = { steps: 3, clients: 10 }
 
 /** Replays each known difference on the subject, or else on a configured target of the profile that it is for. */
 export async function replayKnown(all: readonly KnownCase[], flags: GivenFlags): Promise<ByName> {
@@ -190,7 +191,8 @@ async function replayOne(
   differences: KnownDifferences,
 ): Promise<KnownReplayResult> {
   let last = await lookOnce(known, both, differences)
-  for (let time = 1; time < AGREES_TIMES && last.shows !== 'differs'; time += 1)
+  const times = AGREES_TIMES[known.case.plan.clients ? 'clients' : 'steps']
+  for (let time = 1; time < times && last.shows !== 'differs'; time += 1)
     last = await lookOnce(known, both, differences)
   return last
 }
@@ -203,7 +205,9 @@ async function lookOnce(
   const trial = await tryCase(whole)
   const on = `on ${sides.subject.facts.name} ${sides.subject.facts.version}`.trim()
   const { all } = differencesIn(trial, sides.profile, differences)
-  if (all.some(({ key }) => covers(known.match, key)))
+  // Concurrent clients show a fault in other statements each time.
+  const anywhere = whole.plan.clients && { skeleton: ANY_STATEMENT, types: undefined }
+  if (all.some(({ key }) => covers({ ...known.match, ...anywhere }, key)))
     return { shows: 'differs', detail: `still differs ${on}` }
   const other = all.find((one) => !one.known)?.mismatch ?? mismatchOf(trial)?.mismatch
   if (other) {
