@@ -4,7 +4,6 @@ import type { Evidence } from '../model/history.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
 import { waysOf } from '../report/findings.js'
-import { isOfOneValue } from '../sql/one-value.js'
 import type { Sides } from '../trial/trial.js'
 import { type KnownOccurrence, knownMatched } from './accepted/known-events.js'
 import type { CaseDifference } from './differences.js'
@@ -84,7 +83,7 @@ export class FindingsLog implements FindingsRecord {
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
-    const ways = isOfOneValue(key) && !isOfAnyStatement(key) ? waysOf(key) : key.shows
+    const ways = isOfAnyStatement(key) ? key.shows : waysOf(key)
     const shows = isConsequence ? undefined : ways
     if (this.isFirst(`${id} ${shows} ${answers}`, from))
       this.emit({ type: 'finding-seen', id, workload, index, shows, answers })

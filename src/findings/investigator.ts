@@ -116,7 +116,7 @@ export class Investigator {
     return cause
   }
 
-  /** Concurrent clients cannot be reduced, and a replay of their statements can. So its cause is theirs. */
+  /** Concurrent clients cannot be reduced, and a replay of their statements can. They are counted with the cause that it shows. */
   private async ofClients(): Promise<Cause | undefined> {
     const { place, found, investigation } = this
     const kind = found.mismatch.mismatch

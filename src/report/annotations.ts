@@ -1,7 +1,7 @@
 import { isCounted } from './findings.js'
 import { headlineOf } from './headline.js'
 import type { RunSummary } from './summary.js'
-import { kindText, placeOf } from './words.js'
+import { graverTexts, kindText, placeOf } from './words.js'
 import { answerLines, statementsOf } from './writers/finding-text.js'
 
 export interface Annotation {
@@ -20,9 +20,12 @@ export function problemsOf(summary: RunSummary, folder: string): readonly Annota
     ...summary.findings.filter(isCounted).map((finding) => ({
       ...{ level: 'error' as const, ...placeOf(finding, summary, folder) },
       title: `${finding.id} ${kindText(finding.mismatch)}`,
-      text: [headlineOf(finding), ...statementsOf(finding), ...answerLines(finding, summary)].join(
-        '\n',
-      ),
+      text: [
+        headlineOf(finding),
+        ...graverTexts(summary.findings, [finding]),
+        ...statementsOf(finding),
+        ...answerLines(finding, summary),
+      ].join('\n'),
     })),
     ...summary.notRun
       .filter(({ isLeftOut }) => !isLeftOut)

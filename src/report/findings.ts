@@ -1,4 +1,5 @@
 import { gravityOf } from '../model/gravity.js'
+import { isOfOneValue, type StatementForm } from '../sql/one-value.js'
 import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
 
 export interface Occurrence {
@@ -31,6 +32,12 @@ const ELSEWHERE: Readonly<Record<string, string>> = {
 
 export function elsewhereText({ blame = '' }: Pick<FindingSummary, 'blame'>): string | undefined {
   return ELSEWHERE[blame]
+}
+
+/** Why a finding does not make a run fail. */
+export function uncountedText(finding: FindingSummary): string {
+  const { cause } = finding
+  return elsewhereText(finding) ?? (cause ? `counted with ${cause}` : 'not seen again')
 }
 
 /** Whether a finding makes a run fail. */
@@ -95,9 +102,10 @@ export function groupFindings(events: readonly RunEvent[]) {
   return { groups: groupsOf(findings), findings, open }
 }
 
-/** How a finding shows, with its types where they are not in there: `DATE: unknown timeout where rows was right`. */
-export function waysOf({ shows, types }: { shows: string; types: readonly string[] }): string {
-  return shows.includes(': ') || types.length === 0 ? shows : `${types.join(', ')}: ${shows}`
+/** How a finding shows. Where it selects one value, with its type: `DATE: unknown timeout where rows was right`. */
+export function waysOf(seen: StatementForm & { readonly shows: string }): string {
+  const { shows, types } = seen
+  return shows.includes(': ') || !isOfOneValue(seen) ? shows : `${types.join()}: ${shows}`
 }
 
 function gravityIn({ mismatch }: FindingSummary): number {

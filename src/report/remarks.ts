@@ -172,7 +172,7 @@ export function findingRemarks(
         reducedText(finding),
         attribution && `votes: ${attribution}`,
         signature.length > 0 ? `named by: ${signature.join(' | ')}` : undefined,
-        group && (group.id === id ? groupText(group) : `its cause is that of ${group.id}`),
+        group && (group.id === id ? groupText(group) : `its cause is probably that of ${group.id}`),
         `goldeneye ${started.tool}, node ${started.node}, ${started.platform}`,
       ],
     ],

@@ -73,9 +73,12 @@ export function groupText({ id, members }: FindingGroup): string {
 }
 
 /** A lost commit must not go unsaid because a wrong count has the same cause and was seen first. One line for each such cause. */
-export function graverTexts(findings: readonly FindingSummary[]): readonly string[] {
+export function graverTexts(
+  findings: readonly FindingSummary[],
+  causes = findings,
+): readonly string[] {
   const gravity = ({ mismatch }: FindingSummary) => gravityOf(mismatch.mismatch)
-  return findings.filter(isCounted).flatMap((first) => {
+  return causes.filter(isCounted).flatMap((first) => {
     const graver = findings.find((one) => one.cause === first.id && gravity(one) < gravity(first))
     return graver
       ? `${first.id} also shows as something graver, ${graver.id}: ${titleOf(graver)}`

@@ -1,5 +1,5 @@
 /** A statement without its names and values: its skeleton, the types of its columns, and its operators and functions. */
-interface StatementForm {
+export interface StatementForm {
   readonly skeleton: string
   readonly types: readonly string[]
   readonly uses?: readonly string[]

@@ -1,9 +1,10 @@
-import { elsewhereText, isCounted } from '../findings.js'
+import { elsewhereText, withCause } from '../findings.js'
 import type { RunSummary } from '../summary.js'
 import { placeOf, titleOf } from '../words.js'
 
 /** GitLab's form of a code quality report. It compares two by the fingerprints, so ids say what is new in a merge request. */
 export function codeQuality(summary: RunSummary, folder: string): string {
+  const failing = new Set(withCause(summary.findings))
   const issues = summary.findings.map((finding) => {
     const { file, line = 1 } = placeOf(finding, summary, folder)
     const elsewhere = elsewhereText(finding)
@@ -11,7 +12,7 @@ export function codeQuality(summary: RunSummary, folder: string): string {
       description: `${titleOf(finding)}${elsewhere === undefined ? '' : ` (${elsewhere})`}`,
       check_name: finding.oracle,
       fingerprint: finding.id,
-      severity: isCounted(finding) ? 'critical' : 'info',
+      severity: failing.has(finding) ? 'critical' : 'info',
       location: { path: file, lines: { begin: line } },
     }
   })

@@ -1,10 +1,10 @@
 import junitModule, { type Builder, type TestSuite } from 'junit-report-builder'
 import type { OracleSummary, WorkloadSummary } from '../case-tables.js'
-import { elsewhereText, type FindingSummary, isCounted } from '../findings.js'
+import { type FindingSummary, isCounted, uncountedText } from '../findings.js'
 import { knownText, seenKnown } from '../known.js'
 import { plural } from '../numbers.js'
 import type { RunSummary } from '../summary.js'
-import { kindText, notRunText, replayLines, titleOf } from '../words.js'
+import { graverTexts, kindText, notRunText, replayLines, titleOf } from '../words.js'
 import { findingText } from './finding-text.js'
 
 // The library's types describe an ES module with a default export, but Node returns the builder itself.
@@ -72,11 +72,11 @@ function findingTest(
   { summary, folder }: { readonly summary: RunSummary; readonly folder: string },
 ): void {
   const test = suite.testCase().className(xmlSafe(finding.workload)).name(finding.id)
+  const graver = graverTexts(summary.findings, [finding])
   const replay = replayLines(summary.started, finding, folder).map((line) => `replay  ${line}`)
-  const text = [...findingText(finding, summary), ...replay].join('\n')
+  const text = [...findingText(finding, summary), ...graver, ...replay].join('\n')
   if (!isCounted(finding)) {
-    const why = elsewhereText(finding) ?? 'not seen again'
-    test.skipped().standardOutput(xmlSafe(`${why}: ${text}`))
+    test.skipped().standardOutput(xmlSafe(`${uncountedText(finding)}: ${text}`))
     return
   }
   test.failure(xmlSafe(titleOf(finding)), kindText(finding.mismatch)).stacktrace(xmlSafe(text))

@@ -1,13 +1,21 @@
 import { clip } from '../../model/clip.js'
 import { faultTable } from '../faults.js'
-import { elsewhereText, type FindingSummary, isCounted } from '../findings.js'
+import { type FindingSummary, isCounted, uncountedText } from '../findings.js'
 import { loadTable } from '../loads.js'
 import { formatDuration } from '../numbers.js'
 import { findingRemarks, type Remarks, remarksOf } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { oracleTable, type ReportTable, voteTable, workloadTable } from '../tables.js'
 import { visible } from '../visible.js'
-import { replayLines, statusText, stepText, targetText, titleOf, whereText } from '../words.js'
+import {
+  graverTexts,
+  replayLines,
+  statusText,
+  stepText,
+  targetText,
+  titleOf,
+  whereText,
+} from '../words.js'
 import { answerLines, statementsOf } from './finding-text.js'
 
 /** GitHub drops a step summary of more than 1 MiB completely, and sometimes silently drops one that is just below. */
@@ -31,6 +39,7 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
     ...(titles.length > 1 ? [list({ title: 'At a glance', lines: titles })] : []),
     ...counted.flatMap((finding, at) => [
       `## ${plain(titles[at] ?? '')}`,
+      ...graverTexts(summary.findings, [finding]).map(plain),
       fence(statementsOf(finding).join('\n'), 'sql'),
       ...answersAndCommand(finding, summary, folder),
       `${plain(whereText(finding))}, ${plain(stepText(finding))}, ${statusText(finding)}`,
@@ -55,10 +64,7 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
 function uncounted({ findings }: RunSummary): readonly Remarks[] {
   const lines = findings
     .filter((finding) => !isCounted(finding) && finding.cause === undefined)
-    .map((finding) => {
-      const why = elsewhereText(finding) ?? 'not seen again'
-      return `${finding.id}: ${titleOf(finding)} (${why})`
-    })
+    .map((finding) => `${finding.id}: ${titleOf(finding)} (${uncountedText(finding)})`)
   return lines.length > 0 ? [{ title: 'Not counted', lines }] : []
 }
 

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest'
+import { problemsOf } from '../../../src/report/annotations.js'
 import { finalSummary } from '../../../src/report/console/final.js'
-import { groupFindings, groupsOf } from '../../../src/report/findings.js'
+import { groupFindings, groupsOf, waysOf } from '../../../src/report/findings.js'
 import { reportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
+import { codeQuality } from '../../../src/report/writers/codequality.js'
+import { junitXml } from '../../../src/report/writers/junit.js'
+import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { syntheticRun } from './synthetic-run.js'
 
 test('a finding is grouped with those that its cause explains', () => {
@@ -23,7 +27,7 @@ test('on the page, findings with one cause lead to each other', () => {
   const page = reportPage(summarize(events), 'reports/x')
   const link = (id: string) => `<a href="#${id}">${id}</a>`
   expect(page).toContain(`<li>${link('GE-7f3a9c21')} also shows as ${link('GE-deadbeef')}</li>`)
-  expect(page).toContain(`its cause is that of ${link('GE-7f3a9c21')}`)
+  expect(page).toContain(`its cause is probably that of ${link('GE-7f3a9c21')}`)
 })
 
 test('the terminal says in words what is graver than the finding that it is counted with', () => {
@@ -60,4 +64,27 @@ test('a cause comes as early as the gravest finding that it explains', () => {
       : []
   const all = [found('a', 'value'), found('b', 'outcome'), found('c', 'lost-commit', 'b')]
   expect(groupFindings(all.flat()).findings.map(({ id }) => id)).toEqual(['b', 'a', 'c'])
+})
+
+test('the reports for CI name a lost commit that is counted with its cause', () => {
+  const events = syntheticRun().map((event) => {
+    if (event.type !== 'finding-closed' || event.id !== 'GE-deadbeef') return event
+    const mismatch = { ...event.mismatch, mismatch: 'lost-commit' }
+    return { ...event, cause: 'GE-7f3a9c21', mismatch }
+  })
+  const summary = summarize(events)
+  for (const write of [junitXml, summaryMarkdown, problemsOf])
+    expect(JSON.stringify(write(summary, 'x'))).toContain('graver, GE-deadbeef: lost-commit')
+  expect(junitXml(summary, 'x')).toContain('counted with GE-7f3a9c21')
+  expect(JSON.parse(codeQuality(summary, 'x'))).toContainEqual(
+    expect.objectContaining({ fingerprint: 'GE-deadbeef', severity: 'critical' }),
+  )
+})
+
+test('a cause reaches to the type of another finding only if that selects one value', () => {
+  const seen = { shows: 'fewer rows', types: ['INTEGER'] }
+  expect(waysOf({ ...seen, skeleton: 'SELECT VARCHAR::INTEGER' })).toBe('INTEGER: fewer rows')
+  expect(waysOf({ ...seen, skeleton: 'SELECT INTEGER FROM (VALUES (NULL::BLOB))' })).toBe(
+    'fewer rows',
+  )
 })
