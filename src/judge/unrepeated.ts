@@ -19,7 +19,7 @@ export interface AnswerPlace {
 export function comparisonAt(
   { plan, reference, unrepeated }: Pick<Evidence, 'plan' | 'reference' | 'unrepeated'>,
   place: AnswerPlace,
-  { unstable }: Profile,
+  { unstable, movesSessions }: Profile,
 ): Determined {
   const step = plan.steps[place.stepIndex]
   if (step?.kind !== 'statement') return AS_BAG
@@ -28,10 +28,14 @@ export function comparisonAt(
   const { sql } = step.statement
   // Only the statement that belongs to this answer counts.
   const own = place.answers > 1 ? (splitStatements(sql)[place.answer]?.text ?? sql) : sql
+  if (movesSessions && READS_SEARCH_PATH.test(own))
+    return { rows: 'columns', because: 'the profile says that the search path may change' }
   const determined = determinedBy({ ...step.statement, sql: own }, outcome, unstable, allowed)
   const left = unrepeated?.answers.find((one) => isAt(one, place))
   return left ? without(determined, left, outcome) : determined
 }
+
+const READS_SEARCH_PATH = /\b(?:current_schema|(?:in_)?search_path)\b/i
 
 const NOT_REPEATED = 'the reference itself answers otherwise when it runs the same again'
 

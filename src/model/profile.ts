@@ -102,7 +102,7 @@ export interface Profile {
   readonly reads: 'linearizable' | 'local'
   /** Whether all nodes see a new table, or only its session's. Absent: found out when the endpoint is opened. */
   readonly tables?: 'shared' | 'local'
-  /** The target may change a session's search path at any time, so every name is sent with its schema. */
+  /** The target may change a session's search path at any time, so every name is sent with its schema, and the path is not compared. */
   readonly movesSessions?: true
   /** How long to wait for a connection, unless its own settings say it. */
   readonly connectMsMax?: number

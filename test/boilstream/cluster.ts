@@ -16,6 +16,8 @@ const CONNECTIONS_MAX = 100
 export interface BoilStreamOptions {
   readonly nodes?: number
   readonly connectionsMax?: number
+  /** After how many statements the search path changes. The logins take them in turn. */
+  readonly moments?: readonly number[]
 }
 
 /**
@@ -25,6 +27,7 @@ export interface BoilStreamOptions {
 export async function startBoilStream({
   nodes: count = 2,
   connectionsMax = CONNECTIONS_MAX,
+  moments,
 }: BoilStreamOptions = {}): Promise<BoilStream | undefined> {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-boilstream-'))
   const certificate = makeCertificate(folder)
@@ -37,7 +40,7 @@ export async function startBoilStream({
     readFileSync(path, 'utf8'),
   ) as [string, string]
   const nodes = await Promise.all(
-    Array.from({ length: count }, () => BoilStreamNode.start(connectionsMax)),
+    Array.from({ length: count }, () => BoilStreamNode.start(connectionsMax, moments)),
   )
   const servers = await Promise.all(nodes.map(serve))
   const open = (upstream: readonly number[], takes: DoorOptions['takes']) =>

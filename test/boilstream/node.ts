@@ -19,7 +19,7 @@ const INITIALIZATION = [
  * The search path of a session changes in the background of its login: before its first statement, or its second, or its
  * third. With that, what goldeneye has set is changed again.
  */
-const MOMENTS = 3
+export const MOMENTS: readonly number[] = [0, 1, 2]
 
 /** One node: a DuckDB that all of its users share, with tables that no other node has. */
 export class BoilStreamNode implements Engine {
@@ -33,9 +33,10 @@ export class BoilStreamNode implements Engine {
   private constructor(
     private readonly instance: DuckDBInstance,
     private readonly connectionsMax: number,
+    private readonly moments: readonly number[],
   ) {}
 
-  static async start(connectionsMax: number): Promise<BoilStreamNode> {
+  static async start(connectionsMax: number, moments = MOMENTS): Promise<BoilStreamNode> {
     keepByteOrderMarks()
     const instance = await DuckDBInstance.create(':memory:')
     const connection = await instance.connect()
@@ -47,7 +48,7 @@ export class BoilStreamNode implements Engine {
     }
     for (const sql of INITIALIZATION) await connection.run(sql)
     connection.disconnectSync()
-    return new BoilStreamNode(instance, connectionsMax)
+    return new BoilStreamNode(instance, connectionsMax, moments)
   }
 
   async open({ database }: { readonly database: string }): Promise<EngineSession> {
@@ -62,7 +63,7 @@ export class BoilStreamNode implements Engine {
     this.sessionsMax = Math.max(this.sessionsMax, this.sessions.size)
     return new BoilStreamSession(session, {
       database,
-      movesAfter: this.logins++ % MOMENTS,
+      movesAfter: this.moments[this.logins++ % this.moments.length] ?? 0,
       onOtherWrite: (sql) => this.otherWrites.push(sql),
     })
   }

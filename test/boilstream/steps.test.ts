@@ -4,6 +4,7 @@ import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { goldeneye, newPlace } from '../e2e/cli.js'
 import { type BoilStream, PASSWORD, startBoilStream } from './cluster.js'
 import { documentedCommands, documentedConfig } from './documented.js'
+import { MOMENTS } from './node.js'
 
 /** A busy machine takes ten times as long. */
 const PATIENT = { timeout: 600_000 }
@@ -20,8 +21,8 @@ afterAll(() => shared?.close())
 if (!shared) process.stderr.write('SKIPPED: BoilStream; there is no openssl for a certificate\n')
 
 /** One of its own for a test; gone when it ends. */
-async function cluster(): Promise<BoilStream> {
-  const started = await startBoilStream()
+async function cluster(moments = MOMENTS): Promise<BoilStream> {
+  const started = await startBoilStream({ moments })
   if (!started) throw new Error('there was an openssl a moment ago')
   onTestFinished(() => started.close())
   return started
@@ -49,7 +50,8 @@ describe.skipIf(!shared)('on a server that behaves as BoilStream is documented',
   })
 
   test('its config file needs no flag', PATIENT, async () => {
-    const boilstream = await cluster()
+    // The last moment undoes what goldeneye has set, in every session.
+    const boilstream = await cluster(MOMENTS.slice(-1))
     const place = newPlace()
     writeFileSync(join(place.folder, 'goldeneye.config.json'), documentedConfig(boilstream.url()))
     const { code, stdout, stderr } = await goldeneye(

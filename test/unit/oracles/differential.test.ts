@@ -49,6 +49,17 @@ test('an order that is total is compared', () => {
   expect(judge(one, one, [ordered]).kind).toBe('agree')
 })
 
+test.each([
+  ['SELECT current_schema', 'agree'],
+  ["SELECT current_setting('search_path')", 'agree'],
+  ['SELECT current_schema_id FROM t', 'mismatch'],
+])('where the search path may change, other rows for %s: %s', (sql, kind) => {
+  const answering = (text: string): Side => ({ answers: [{ outcomes: [integers(text)] }] })
+  const evidence = evidenceOf(answering('1'), answering('2'), [statement(sql)])
+  expect(differential.judge(evidence, { ...duckdb, movesSessions: true }).kind).toBe(kind)
+  expect(differential.judge(evidence, duckdb).kind).toBe('mismatch')
+})
+
 test('a status byte that differs is a mismatch, and one that nobody knows is none', () => {
   const idle: Side = {
     answers: [
