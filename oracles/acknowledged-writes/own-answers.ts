@@ -26,7 +26,8 @@ export function wrongAnswer(write: AnsweredWrite): Mismatch | undefined {
     const summary = `a write is refused for a constraint that it does not violate: one of ${session}`
     return wrong('outcome', summary, { right: 'the write is done', found, write })
   }
-  return expected.kind === 'changes' ? (wrongCount(write) ?? wrongRows(write)) : undefined
+  // The rows of another write come with its count, which differs only by chance.
+  return wrongRows(write) ?? wrongCount(write)
 }
 
 /** The number of changed rows that the endpoint has told; undefined where it tells none. */
