@@ -46,7 +46,8 @@ test.each([false, true])(
     expect(QUESTIONS).not.toEqual([])
     for (const text of QUESTIONS) {
       const { diagnoses } = await lookedInto(text, ANY_TAG, withOneConnection(isAlwaysIdle))
-      expect(diagnoses[0], text).toBe('all sessions share one connection')
+      // The wrong status is a second fault, without a diagnosis. It comes first where the other is no graver.
+      expect(diagnoses.filter(Boolean), text).toEqual(['all sessions share one connection'])
     }
   },
 )
