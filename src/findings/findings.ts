@@ -323,6 +323,7 @@ export class Findings {
       ...{ sides, known: options.known, causes, writes, stale, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from, true),
       explaining: (one) => one.known ?? this.explaining(one),
+      counts: (cause) => typeof cause === 'string' && this.ids.has(cause),
       lookInto: async (one) => {
         const like = this.queue.takeLike(one)
         return like && this.causeOf(like)

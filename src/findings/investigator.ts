@@ -66,6 +66,8 @@ export interface InvestigatorPlace {
   readonly consider: (trial: Trial) => Promise<unknown>
   /** The cause of a difference, if it is known without a run. */
   readonly explaining: (difference: CaseDifference) => Cause | undefined
+  /** Whether a cause fails the run. */
+  readonly counts: (cause: Cause) => boolean
   /** Looks into a difference of a further trial out of turn. */
   readonly lookInto: (difference: CaseDifference) => Promise<Cause | undefined>
   /** Counts the difference with its cause. */
@@ -132,11 +134,13 @@ export class Investigator {
         alone ??
         place.causes.behindClients(told.case.plan, key) ??
         (await this.causeIn(interleaved))
-      // An accepted difference between transactions is no reason to accept a lost commit.
-      return typeof any === 'string' ? any : alone
+      // A difference between transactions that is accepted, or is in the baseline, excuses nothing that clients have read.
+      return any && place.counts(any) ? any : alone
     })
-    if (!cause) return this.concluded()
-    if (typeof cause === 'string' && gravityOf(kind) === 0) place.tell(cause, told)
+    const isTold = typeof cause === 'string' && gravityOf(kind) === 0
+    // Only the clients themselves show whether the baseline loses commits, too.
+    if (!cause || (isTold && !place.counts(cause))) return this.concluded()
+    if (isTold) place.tell(cause, told)
     else place.again(cause)
     return cause
   }

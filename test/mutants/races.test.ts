@@ -12,8 +12,10 @@ import { interleaved } from '../../src/findings/investigate/lockstep.js'
 import { lookIntoCase } from '../../src/findings/whole-case.js'
 import { planOf } from '../../src/generate/sample.js'
 import { assert } from '../../src/model/errors.js'
-import { mismatchOf, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { mismatchOf, type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
+import { lyingTarget } from '../unit/campaign/lying-target.js'
+import { twoDuckDBs } from '../unit/campaign/two-duckdbs.js'
 import { accepted } from '../unit/findings/accepted.js'
 import { FROM, Recorded } from '../unit/findings/recorded.js'
 import { shownBy } from './shown-by.js'
@@ -23,6 +25,7 @@ const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
 const oracles = [isolation, differential]
 const NONE = new KnownDifferences([])
 
+const two = twoDuckDBs('races')
 let mutants: MutantSides
 /** A run in which concurrent clients have lost a commit. */
 let lost: Trial
@@ -40,10 +43,15 @@ beforeAll(async () => {
 })
 afterAll(() => mutants.close())
 
-async function lookedInto(trial: Trial, mutant: MutantName | undefined, known = NONE) {
+async function lookedInto(
+  trial: Trial,
+  mutant: MutantName | undefined,
+  known = NONE,
+  baseline?: Sides,
+) {
   // The clock stands still, so that no reduction ends early.
   const time = { confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 }
-  const options = { ...INVESTIGATION, ...time, settings, oracles, known }
+  const options = { ...INVESTIGATION, ...time, settings, oracles, known, baseline }
   const record = new Recorded()
   await lookIntoCase(trial, FROM, { sides: await mutants.with(mutant), options, record })
   const causes = record.findings.filter(({ id }, at) => id === record.causes[at])
@@ -68,6 +76,17 @@ test('it stays a finding where the difference of the replay is accepted', async 
     accepted('kind=outcome skeleton=any shows="done where error transaction was right"'),
   ])
   expect((await lookedInto(lost, MUTANT, known)).kinds).toEqual(['lost-commit'])
+})
+
+test('it stays a finding where a baseline has the difference of the replay and loses no commit', async () => {
+  // A reduced script has the table t, and the clients have another.
+  const subject = lyingTarget(two.honest, (sql, outcome) =>
+    outcome.kind === 'error' && /\bt\b/.test(sql) ? { kind: 'done', affected: 1 } : undefined,
+  )
+  const baseline = { ...(await mutants.with(MUTANT)), subject }
+  const { causes, kinds } = await lookedInto(lost, MUTANT, NONE, baseline)
+  expect(causes.map((one) => one.attribution?.blame === 'baseline')).toEqual([true, false])
+  expect(kinds).toEqual(['outcome', 'lost-commit'])
 })
 
 test('no replay adds a finding where the lost commit is accepted', async () => {
