@@ -1,6 +1,7 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
 import { causeOf, staleCause } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
+import type { KnownMatch } from '../../model/known.js'
 import type { Plan } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
@@ -135,9 +136,13 @@ export class KnownDifferences {
 
 /** Many faults give a query wrong rows. Where a match names the write or the cause of them, only a run can recognise it. */
 function coversAtSight({ known: { match }, case: { plan } }: KnownCase): boolean {
-  const { after, cause, kinds } = match
-  const isOfHistory = (kinds === 'any' || kinds.some(isOfRows)) && plan.steps.length > 1
-  return after === undefined && !staleCause(cause) && !(cause && isOfHistory)
+  const { after, cause } = match
+  return after === undefined && !staleCause(cause) && !(cause && isOfHistory(match, plan))
+}
+
+/** Whether a match is for wrong rows that an earlier step may have caused. */
+export function isOfHistory({ kinds }: KnownMatch, { steps }: Plan): boolean {
+  return (kinds === 'any' || kinds.some(isOfRows)) && steps.length > 1
 }
 
 /** A difference of one statement is more specific than all that cover any, whatever else these say. */

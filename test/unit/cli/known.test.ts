@@ -9,13 +9,14 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { knownAdd } from '../../../src/cli/commands/known/known-add.js'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { knownAdd, knownAddAll } from '../../../src/cli/commands/known/known-add.js'
 import { knownCheck } from '../../../src/cli/commands/known/known-check.js'
 import { readKnownFolder } from '../../../src/cli/commands/known/known-folder.js'
 import { knownList } from '../../../src/cli/commands/known/known-list.js'
 import { replay } from '../../../src/cli/commands/replay/replay.js'
 import { type Lab, startLab } from '../../../src/targets/lab/lab.js'
+import { printedBy } from '../../promises/stored.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-known-cli-'))
 const [out, known, file] = ['reports', 'known', 'empty.sql'].map((name) => join(folder, name)) as [
@@ -45,17 +46,8 @@ afterAll(async () => {
 
 /** What a verb prints to stdout, and its exit code. */
 async function said(verb: () => Promise<number>): Promise<readonly [code: number, text: string]> {
-  let text = ''
-  const spy = vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => {
-    text += String(chunk)
-    return true
-  })
-  try {
-    const code = await verb()
-    return [code, text]
-  } finally {
-    spy.mockRestore()
-  }
+  const { code, stdout } = await printedBy(verb)
+  return [code, stdout]
 }
 
 function replayed() {
@@ -67,6 +59,17 @@ function latest(name: string): string {
   return readFileSync(join(out, 'latest', name), 'utf8')
 }
 
+test.each([
+  ["SELECT '' AS v;", false],
+  ["CREATE TABLE t AS SELECT '' AS v;\nSELECT v FROM t;", true],
+])('known add of %j warns that other faults are accepted, too: %s', async (text, isWarned) => {
+  const script = join(folder, `warned-${isWarned}.sql`)
+  writeFileSync(script, text)
+  const flags = { ...targets, known: `${script}.known`, issue: '#7', reason: 'no', quiet: true }
+  const { code, stderr } = await printedBy(() => knownAdd(script, flags))
+  expect([code, stderr.includes('also from another fault')]).toEqual([0, isWarned])
+})
+
 test('a finding is accepted, counted and no finding any more, until it is stale', async () => {
   const [first] = await replayed()
   expect(first).toBe(1)
@@ -74,6 +77,8 @@ test('a finding is accepted, counted and no finding any more, until it is stale'
   const add = (more: object) => said(() => knownAdd(id, { out, known, ...more }))
   await expect(add({ reason: 'no' })).rejects.toThrow('needs an issue')
   await expect(add({ issue: '#7', reason: ' ' })).rejects.toThrow('needs a reason')
+  const both = knownAddAll([id, 'GE-00000000'], { out, known, issue: '#7', reason: 'no' })
+  await expect(both).rejects.toThrow('GE-00000000')
   expect(existsSync(known)).toBe(false)
 
   const [, path] = await add({

@@ -7,7 +7,7 @@ import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import { loadConfig } from '../../../config/config.js'
 import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
 import { covers } from '../../../findings/accepted/covers.js'
-import { KnownDifferences } from '../../../findings/accepted/known-differences.js'
+import { isOfHistory, KnownDifferences } from '../../../findings/accepted/known-differences.js'
 import { isExpired } from '../../../findings/accepted/known-events.js'
 import { type KnownCase, loadKnown } from '../../../findings/accepted/load.js'
 import { differencesIn } from '../../../findings/differences.js'
@@ -28,6 +28,8 @@ import { knownFolder, today } from './known-folder.js'
 export async function knownAddAll(words: readonly string[], flags: GivenFlags): Promise<number> {
   if (words.length > 1 && flags.name !== undefined)
     throw new UsageError('--name is for one difference', 'leave it out, or accept them one by one')
+  // A mistyped id must not leave half of them accepted.
+  for (const word of words) confirmedMismatch(oneFile(word, reportsFolder(flags)))
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await knownAdd(word, flags))
   return exitCode
@@ -69,6 +71,9 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   printLine(writeCase(folder, printCase(known), names))
   if (after !== undefined) noteLine(`it accepts wrong rows after every write like ${after}`)
   if (found.cause) noteLine(`it accepts every difference with this cause: ${found.cause}`)
+  const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
+  if (isOfQuery && isOfHistory(known.header.known.match, known.plan))
+    noteLine(`it accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, also from another fault`)
   if (found.sighting.oracle === OUTAGE_ORACLE)
     noteLine(`whatever statements are running, it accepts that ${shows}`)
   if (isExpired(said.expires, today()))
