@@ -61,8 +61,13 @@ export function resumeCommand(name: string, flags: GivenFlags): string {
   const { timeout, reduceBudget, maxExecutions, workers, journal, out } = flags
   const output = flags.output === undefined ? undefined : freeName(flags.output)
   const given = { timeout, reduceBudget, maxExecutions, workers, journal, out, output }
-  const words = [name, ...targetFlags(flags), ...flagWords(given)].map(shellWord)
-  return ['npx goldeneye reduce', ...words].join(' ')
+  return commandOf('reduce', name, flags, given)
+}
+
+/** A command for the same case on the same targets. */
+export function commandOf(verb: string, name: string, flags: GivenFlags, more = {}): string {
+  const words = [name, ...targetFlags(flags), ...flagWords(more)].map(shellWord)
+  return ['npx goldeneye', verb, ...words].join(' ')
 }
 
 export function sizeOf(plan: Plan) {

@@ -33,7 +33,13 @@ import type { OpenedSides } from '../../sides/sides.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { openJournal, type ReduceJournal, refuseForeignJournal } from './reduce-journal.js'
-import { reduceProgress, resultLines, resumeCommand, unseenText } from './reduce-words.js'
+import {
+  commandOf,
+  reduceProgress,
+  resultLines,
+  resumeCommand,
+  unseenText,
+} from './reduce-words.js'
 
 const CONFIRM = 3
 /** With more candidates at once, most of them are run for nothing. */
@@ -78,7 +84,7 @@ async function requestOf(word: string, flags: GivenFlags) {
   if (plan.clients)
     throw new UsageError(
       `${one.name} has clients that run at once, of which none can be left out step by step`,
-      `npx goldeneye replay ${one.name}: where their order alone shows the difference, that is made smaller`,
+      `replay reduces it where their order alone shows the difference: ${commandOf('replay', one.file, one.flags)}`,
     )
   if (plan.steps.length === 0)
     throw new UsageError(`${one.name} has no step to run`, 'its file says why it is skipped')
