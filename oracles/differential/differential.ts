@@ -135,6 +135,10 @@ function judgeStep(evidence: Evidence, stepIndex: number, rules: CaseRules): Ver
   const answers = Math.max(reference.outcomes.length, subject.outcomes.length)
   for (let answer = 0; answer < answers; answer += 1) {
     const [left, right] = [reference.outcomes[answer], subject.outcomes[answer]]
+    // A side that could not read an answer has not run the rest of the text.
+    const last = left && right ? undefined : (left ? subject : reference).outcomes.at(-1)
+    if (last?.kind === 'error' && last.isUnread)
+      return { kind: 'inconclusive', because: last.message, stepIndex, ignored }
     const comparison = comparisonAt(evidence, { stepIndex, answer, answers }, profile)
     ignored.push(...leftOut(comparison, left))
     if (isUndetermined(evidence, stepIndex, answer)) return agree([notRepeated(comparison)])

@@ -77,6 +77,15 @@ test('a text of several statements is compared one by one', () => {
   expect(judge(both, both).kind).toBe('agree')
 })
 
+test('a text that ends at an answer that the bindings cannot read is undecided', () => {
+  const unread: Outcome = { kind: 'error', errorClass: 'not-sent', message: 'why', isUnread: true }
+  const whole: Side = { answers: [{ outcomes: [integers('1'), integers('2')] }] }
+  const cut: Side = { answers: [{ outcomes: [unread] }] }
+  expect(judge(cut, whole)).toMatchObject({ kind: 'inconclusive', because: 'why' })
+  expect(judge(whole, cut)).toMatchObject({ kind: 'inconclusive', because: 'why' })
+  expect(judge({ answers: [{ outcomes: [unread, integers('3')] }] }, whole).kind).toBe('mismatch')
+})
+
 test('what the subject does not support is undecided, and what does not need it is judged', () => {
   const refused: Side = {
     answers: [
