@@ -110,8 +110,14 @@ export function agree(ignored: readonly Ignored[] = []): Agree {
 export function mismatchesIn(verdict: Verdict): readonly Mismatch[] {
   if (verdict.kind !== 'mismatch') return []
   const { others = [], ...first } = verdict
-  return others.length === 0 ? [verdict] : [first, ...others]
+  if (others.length === 0) return [verdict]
+  const all = SPLIT.get(verdict) ?? [first, ...others]
+  SPLIT.set(verdict, all)
+  return all
 }
+
+/** Each call must give the same objects, because the evidence of a mismatch is kept by its identity. */
+const SPLIT = new WeakMap<Mismatch, readonly Mismatch[]>()
 
 /** One verdict for all mismatches of an oracle, which are in the order of their steps; agreement where there is none. */
 export function verdictOf(

@@ -1,6 +1,6 @@
 import type { Evidence } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
-import { agree, type Oracle, type Verdict } from '../../model/verdict.js'
+import { agree, mismatchesIn, type Oracle, type Verdict } from '../../model/verdict.js'
 import { type CaseDifference, isSame } from '../differences.js'
 import {
   type DifferenceKey,
@@ -20,8 +20,6 @@ export function maskedOracle(
   hits: readonly CaseDifference[],
   sought: CaseDifference,
 ): Oracle {
-  const own = hits.filter((hit) => hit.oracle.name === oracle.name)
-  if (own.length === 0) return oracle
   const isHabit = ({ key }: CaseDifference) =>
     isOfReporting(key) && symptomOf(key) !== symptomOf(sought.key)
   const isSeen = (hit: CaseDifference, key: DifferenceKey): boolean => {
@@ -29,9 +27,13 @@ export function maskedOracle(
       return symptomOf(hit.key) === symptomOf(key)
     return JSON.stringify(hit.key) === JSON.stringify(key)
   }
+  // The mask of a twin would hide the sought difference, too.
+  const isTwin = (hit: CaseDifference) => !hit.known && isSeen(hit, sought.key)
+  const own = hits.filter((hit) => hit.oracle.name === oracle.name && !isTwin(hit))
+  if (own.length === 0) return oracle
   const judge = (all: Evidence, profile: Profile): Verdict => {
-    // Each is ignored only once at each step. What still differs after that is another difference.
-    const done = new Set<string>()
+    // An accepted one is ignored once at each step, any other once for each answer. What differs after that is another difference.
+    const done = new Map<string, number>()
     for (let evidence = all; ; ) {
       const verdict = oracle.judge(evidence, profile)
       if (verdict.kind !== 'mismatch') return verdict
@@ -39,11 +41,14 @@ export function maskedOracle(
       const hit = own.find((one) => isSeen(one, key))
       const which = [hit?.key.shows, hit && isHabit(hit) && verdict.summary]
       const place = JSON.stringify([verdict.stepIndex, hit?.key.kind, which])
-      if (!hit || done.has(place)) {
-        rememberEvidence(verdict, evidence)
+      const times = done.get(place) ?? 0
+      const answers = all.subject.records[verdict.stepIndex ?? -1]?.outcomes.length || 1
+      if (!hit || times >= (hit.known ? 1 : answers)) {
+        for (const one of [verdict, ...mismatchesIn(verdict).slice(0, 1)])
+          rememberEvidence(one, evidence)
         return verdict
       }
-      done.add(place)
+      done.set(place, times + 1)
       const mask = { oracle, mismatch: verdict, match: hit.match, profile }
       // Equal counts are masked together, whether they are too high or too low.
       const isTogether = isHabit(hit) && sought.key.kind !== 'affected-rows'

@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { wire } from '../../../oracles/wire/wire.js'
@@ -248,6 +249,30 @@ test('a read of which all is known is not sent; anything that may show something
   ]) {
     expect(left(match)).toEqual([sql, []])
   }
+})
+
+test('with the earlier differences masked, the oracle shows the sought one first', () => {
+  const cell = fc.constantFrom('1', '-1', '7', '9')
+  const answers = fc.array(fc.tuple(cell, cell), { minLength: 1, maxLength: 3 })
+  const sql = fc.constantFrom('SELECT a, b FROM t', 'UPDATE t SET a = 1 RETURNING a, b')
+  const answer = (cells: readonly string[]) => row(['a INTEGER', 'b BIGINT'], cells)
+  const property = fc.property(fc.array(fc.record({ sql, answers }), { maxLength: 4 }), (steps) => {
+    const side = (of: typeof answer) => ({
+      answers: steps.map((step) => ({ outcomes: step.answers.map(of) })),
+    })
+    const texts = steps.map((step) => statement(step.answers.map(() => step.sql).join('; ')))
+    const right = side(() => answer(['1', '1']))
+    const evidence = evidenceOf(right, side(answer), texts)
+    const verdicts = [{ oracle: differential, verdict: differential.judge(evidence, duckdb) }]
+    const { all } = differencesIn({ evidence, verdicts }, duckdb)
+    for (const [at, one] of all.entries()) {
+      const oracle = maskedOracle(differential, all.slice(0, at), one)
+      const [found] = mismatchesIn(oracle.judge(evidence, duckdb))
+      const key = found && differenceKeyOf(oracle.name, found, { evidence, types: duckdb.types })
+      expect(key?.shows).toBe(one.key.shows)
+    }
+  })
+  fc.assert(property, { numRuns: 300 })
 })
 
 test('each wrong value of one row can be looked into without the others', () => {
