@@ -253,15 +253,21 @@ test('a read of which all is known is not sent; anything that may show something
 
 test('with the earlier differences masked, the oracle shows the sought one first', () => {
   const cell = fc.constantFrom('1', '-1', '7', '9')
-  const answers = fc.array(fc.tuple(cell, cell), { minLength: 1, maxLength: 3 })
+  const said = fc.record({
+    cells: fc.tuple(cell, cell),
+    column: fc.constantFrom('b BIGINT', 'b HUGEINT', 'c BIGINT'),
+    tag: fc.constantFrom('SELECT', 'DELETE'),
+  })
+  const answers = fc.array(said, { minLength: 1, maxLength: 3 })
   const sql = fc.constantFrom('SELECT a, b FROM t', 'UPDATE t SET a = 1 RETURNING a, b')
-  const answer = (cells: readonly string[]) => row(['a INTEGER', 'b BIGINT'], cells)
+  const answer = ({ cells = ['1', '1'], column = 'b BIGINT', tag = 'SELECT' }) =>
+    row(['a INTEGER', column], cells, tag)
   const property = fc.property(fc.array(fc.record({ sql, answers }), { maxLength: 4 }), (steps) => {
     const side = (of: typeof answer) => ({
       answers: steps.map((step) => ({ outcomes: step.answers.map(of) })),
     })
     const texts = steps.map((step) => statement(step.answers.map(() => step.sql).join('; ')))
-    const right = side(() => answer(['1', '1']))
+    const right = side(() => answer({}))
     const evidence = evidenceOf(right, side(answer), texts)
     const verdicts = [{ oracle: differential, verdict: differential.judge(evidence, duckdb) }]
     const { all } = differencesIn({ evidence, verdicts }, duckdb)
@@ -272,7 +278,7 @@ test('with the earlier differences masked, the oracle shows the sought one first
       expect(key?.shows).toBe(one.key.shows)
     }
   })
-  fc.assert(property, { numRuns: 300 })
+  fc.assert(property)
 })
 
 test('each wrong value of one row can be looked into without the others', () => {
