@@ -28,7 +28,7 @@ export interface ResolvedEvidence {
 
 /**
  * Determines whether commits without an answer were applied. The reference has run the plan with the COMMIT, and runs
- * it again with a ROLLBACK in its place. The run that agrees longer with the subject's later answers shows what
+ * it again with a ROLLBACK in its place. The first answer that agrees with only one of these runs shows what
  * happened. A commit without an answer is no finding by itself.
  */
 export async function followCommits(
@@ -47,19 +47,15 @@ export async function followCommits(
     const plan = withoutCommit(branch.plan, stepIndex)
     const without = { plan, reference: await runReference(plan) }
     const [kept, undone] = [branch, without].map((one) =>
-      partsAt({ ...one, subject: answeredAs(subject, one.reference, lost) }, profile),
-    ) as [number, number]
-    if (undone > kept) branch = without
-    commits.push(decision(stepIndex, kept, undone))
+      differing({ ...one, subject: answeredAs(subject, one.reference, lost) }, profile),
+    ) as [boolean[], boolean[]]
+    const decidedAt = kept.findIndex((differs, at) => differs !== undone[at])
+    if (kept[decidedAt]) branch = without
+    const found = kept[decidedAt] ? 'not applied' : 'applied'
+    commits.push(decidedAt < 0 ? { stepIndex, found: 'unread' } : { stepIndex, found, decidedAt })
   }
   const told = answeredAs(subject, branch.reference, lost)
   return { evidence: { ...evidence, ...branch, subject: told }, commits }
-}
-
-function decision(stepIndex: number, kept: number, undone: number): DecidedCommit {
-  if (kept === undone) return { stepIndex, found: 'unread' }
-  const found = kept > undone ? 'applied' : 'not applied'
-  return { stepIndex, found, decidedAt: Math.min(kept, undone) }
 }
 
 function lostCommits({ plan, subject: { records } }: Evidence): readonly number[] {
@@ -105,17 +101,13 @@ function keyOf({ oracle, label, after, session, statement }: Check): string {
   return JSON.stringify([oracle, label, after, session, statement.sql])
 }
 
-/**
- * The index of the first step with different answers; the number of steps where only the end states differ; infinity
- * where nothing differs.
- */
-function partsAt({ plan, reference, subject }: Evidence, profile: Profile): number {
-  const step = plan.steps.findIndex((one, at) => {
+/** For each step, and then for the end state: whether the sides differ. */
+function differing({ plan, reference, subject }: Evidence, profile: Profile): boolean[] {
+  const steps = plan.steps.map((one, at) => {
     const [left, right] = [reference.records[at], subject.records[at]]
     return left && right ? isParted(one, left, right, profile) : false
   })
-  if (step >= 0) return step
-  return isStateParted(reference, subject) ? plan.steps.length : Number.POSITIVE_INFINITY
+  return [...steps, isStateParted(reference, subject)]
 }
 
 function isParted(step: Step, left: StepRecord, right: StepRecord, profile: Profile): boolean {

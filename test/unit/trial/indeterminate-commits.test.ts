@@ -63,6 +63,13 @@ describe('a COMMIT whose answer was lost', () => {
     expect(evidence.reference.records[3]?.outcomes).toEqual([counted(0)])
   })
 
+  test('is decided although an earlier answer is wrong', async () => {
+    const { records, ...rest } = history(LOST, counted(0))
+    const wrong = records.map((one, at) => (at === 0 ? { ...one, outcomes: [counted(7)] } : one))
+    const { commits } = await follow({ ...rest, records: wrong })
+    expect(commits).toEqual([{ stepIndex: 2, found: 'not applied', decidedAt: 3 }])
+  })
+
   test('is not decided by what fits neither way: that is a difference of its own', async () => {
     const { evidence, commits } = await follow(history(LOST, counted(7)))
     expect(commits).toEqual([{ stepIndex: 2, found: 'unread' }])
