@@ -134,7 +134,7 @@ export class Investigator {
         alone ??
         place.causes.behindClients(told.case.plan, key) ??
         (await this.causeIn(interleaved))
-      // A difference between transactions that is accepted, or is in the baseline, excuses nothing that clients have read.
+      // This cause is only likely. If it is accepted or in the baseline, what the clients have shown must still fail the run.
       return any && place.counts(any) ? any : alone
     })
     const isTold = typeof cause === 'string' && gravityOf(kind) === 0

@@ -27,7 +27,7 @@ export function maskedOracle(
       return symptomOf(hit.key) === symptomOf(key)
     return JSON.stringify(hit.key) === JSON.stringify(key)
   }
-  // The mask of a twin would hide the sought difference, too.
+  // An earlier difference that looks like the sought one is not masked, because that would hide both.
   const isTwin = (hit: CaseDifference) => !hit.known && isSeen(hit, sought.key)
   const own = hits.filter((hit) => hit.oracle.name === oracle.name && !isTwin(hit))
   if (own.length === 0) return oracle
