@@ -46,8 +46,10 @@ test.each([false, true])(
     expect(QUESTIONS).not.toEqual([])
     for (const text of QUESTIONS) {
       const { diagnoses } = await lookedInto(text, ANY_TAG, withOneConnection(isAlwaysIdle))
-      // The wrong status is a second fault, without a diagnosis. It comes first where the other is no graver.
       expect(diagnoses.filter(Boolean), text).toEqual(['all sessions share one connection'])
+      // The race for a key shows only a wrong error. The wrong status is as grave, and comes at an earlier step.
+      const isSecond = isAlwaysIdle && text.includes('CREATE TABLE u')
+      expect(diagnoses.findIndex(Boolean), text).toBe(isSecond ? 1 : 0)
     }
   },
 )
