@@ -58,8 +58,13 @@ export async function tryTemplates(
   const plans = simplestPlans(found, profile.types, isFlaky)
   // The whole value in its own delivery comes last and nearly always shows it. Without it, a slow server leaves a wide row.
   const surest = found.mismatch.mismatch === 'value' && plans.at(-1)
+  const inPlace = plans.filter(({ steps }) => steps.length > 1)
   for (const [at, plan] of plans.entries()) {
     if (shouldStop() && plan !== surest) continue
+    if (plan === inPlace[0]) {
+      executions += 1
+      if (!(await unlessCutShort(() => isAnyWrong(plan, inPlace, run)))) break
+    }
     executions += 1
     const trial = await unlessCutShort(() => run(plan))
     if (!trial) break
@@ -69,6 +74,14 @@ export async function tryTemplates(
     if (shown) return { shown, executions, tries: at - plans.indexOf(plan) + 1 }
   }
   return { shown: undefined, executions }
+}
+
+/** These plans differ only in their last query. Each costs a run of the whole case, so one run with all the queries comes first. */
+async function isAnyWrong(first: Plan, all: readonly Plan[], run: TemplateSearch['run']) {
+  const before = first.steps.slice(0, -1)
+  const steps = [...before, ...all.flatMap((one) => one.steps.slice(-1))]
+  const shown = mismatchesOf(await run({ ...first, steps }))
+  return shown.some(({ mismatch }) => (mismatch.stepIndex ?? -1) >= before.length)
 }
 
 /** What must be equal for two different statements to show the same mismatch. */

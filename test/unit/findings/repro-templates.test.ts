@@ -166,6 +166,26 @@ test('a fault of every query shows in a plain one, in the place of the culprit w
   expect((await simplestOf(plan, fails)).statements).toEqual(['prepared SELECT 1'])
 })
 
+test.each([
+  ['only its own query is wrong', /FROM t/, undefined, 1],
+  ['a plain query is wrong after them', /FROM t|range\(3/, 2, 6],
+])('the earlier steps are run once for all plain queries: %s', async (_, wrong, steps, times) => {
+  const error: Outcome = { kind: 'error', errorClass: 'internal', message: 'm' }
+  const trialOf = (plan: Plan) =>
+    judged(evidenceOf(plan, ({ sql }) => [DONE, plan.steps[1] && wrong.test(sql) ? error : DONE]))
+  const trial = trialOf(planOf(statement('BEGIN'), statement('SELECT a FROM t')))
+  const found = mismatchOf(trial)
+  if (!found) throw new Error('the case shows nothing')
+  const ran: Plan[] = []
+  const run = async (plan: Plan) => {
+    ran.push(plan)
+    return trialOf(plan)
+  }
+  const { shown } = await tryTemplates({ trial, ...found }, lab, { run })
+  expect(shown?.trial.evidence.plan.steps.length).toBe(steps)
+  expect(ran.filter((plan) => plan.steps.length > 1)).toHaveLength(times)
+})
+
 test('a message that breaks at text beyond ASCII shows with the plainest such text', async () => {
   const breaks: Answers = ({ sql }) => {
     const text = sql.includes('é') ? 'é𝄞' : 'plain'
