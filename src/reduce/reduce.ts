@@ -5,8 +5,9 @@ import { simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
 import { lastAttempts, plansOf } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
+import { smallestSlice } from './slice.js'
 import {
-  isOlderJournal,
+  cutToMismatch,
   reduceActions,
   reduceEnds,
   reduceSessions,
@@ -39,6 +40,7 @@ export interface FailedRemoval {
 
 interface PhaseOptions extends ReduceOptions {
   readonly hasOlderJournal: boolean
+  readonly isCut: boolean
 }
 
 interface Phase {
@@ -49,7 +51,7 @@ interface Phase {
 
 /** The phases in their order. They are repeated until none of them makes the case smaller. */
 const PHASES: readonly Phase[] = [
-  { run: (search, { hasOlderJournal }) => reduceEnds(search, hasOlderJournal) },
+  { run: (search, { hasOlderJournal, isCut }) => reduceEnds(search, hasOlderJournal, isCut) },
   { run: reduceSessions },
   { run: reduceActions },
   { run: sweepSteps },
@@ -80,9 +82,11 @@ async function reduceAll(search: Search, options: ReduceOptions): Promise<void> 
   let hasOlderJournal = false
   for (let round = 1; before !== search.plan && !search.isStopped; round += 1) {
     if (options.isFlaky) search.beginRound(`round ${round}`)
-    if (round === 1) hasOlderJournal = isOlderJournal(search, options)
+    const isCut = round === 1 && (await cutToMismatch(search, options))
+    if (round === 1) hasOlderJournal = search.beganWithout([smallestSlice(search.plan.steps) ?? []])
     before = search.plan
-    for (const phase of phases) await runPhase(phase, search, { ...options, hasOlderJournal })
+    const ofRound = { ...options, hasOlderJournal, isCut }
+    for (const phase of phases) await runPhase(phase, search, ofRound)
     if (before === search.plan) await removeOne(search, options)
   }
 }

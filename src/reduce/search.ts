@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import type { Case } from '../model/case.js'
 import { assert } from '../model/errors.js'
 import type { Plan } from '../model/plan.js'
+import type { Mismatch } from '../model/verdict.js'
 import type { Grammar } from '../sql/peg/grammar.js'
 import { tidy } from './tidy.js'
 
@@ -12,6 +13,8 @@ export interface ReduceOptions {
   readonly shouldStop: () => boolean
   /** Called before a candidate is run: whether it can show the finding at all. If missing, every candidate may. */
   readonly mayFail?: (smaller: Plan) => boolean
+  /** Where the original shows its finding every time. */
+  readonly mismatch?: Pick<Mismatch, 'stepIndex' | 'summary'>
   /** The number of candidates that run in parallel; the default is 1. It changes the duration, not the result. */
   readonly workers?: number
   /** Results of an earlier, interrupted reduction of the same case, by candidate key. */
@@ -93,10 +96,15 @@ export class Search {
     return (await this.first([candidate])) !== undefined
   }
 
-  /** Whether it has no known result, and `first` would not skip it. False says nothing of a plan that is never run. */
-  isNew(plan: Plan): boolean {
-    const tidied = this.candidateOf(plan)
-    return tidied !== undefined && !this.answerOf(this.round + tidied.key)
+  /**
+   * Whether the journal was begun by an older release, which did not try these first. They are left out then, or its answers would
+   * be for other candidates.
+   */
+  beganWithout(lists: readonly Plan['steps'][]): boolean {
+    const [first] = this.known.keys()
+    if (first === undefined || this.recalled > 0) return false
+    const all = lists.flatMap((steps) => this.candidateOf({ ...this.plan, steps }) ?? [])
+    return all.length > 0 && all.every(({ key }) => this.round + key !== first)
   }
 
   answerTo(plan: Plan): CandidateResult | undefined {

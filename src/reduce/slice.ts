@@ -1,8 +1,11 @@
 import type { Step } from '../model/plan.js'
+import { statement } from '../model/statement.js'
 import { identifierName } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
 import { significantTokens } from '../sql/lexer.js'
+import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
+import { withSql } from './with-text.js'
 
 /** What the lexer finds in a step. No parser is used, so this works for the statements of any engine. */
 interface Reading {
@@ -23,7 +26,7 @@ export function* dependencySlices(
   const readings = steps.map(read)
   const last = readings.at(-1)
   if (!last) return
-  const created = new Set(readings.flatMap(({ defines }) => defines ?? []))
+  const created = createdBy(readings)
   const names = closure(readings, namesOfInterest(readings, created))
   const isRelevant = (reading: Reading) => [...reading.names].some((name) => names.has(name))
   for (const [hasQueries, hasTransactions] of GUESSES) {
@@ -50,6 +53,73 @@ export function smallestSlice(steps: readonly Step[]): readonly Step[] | undefin
   const [smallest] = dependencySlices(steps)
   return smallest && smallest.length > 1 ? smallest : undefined
 }
+
+/**
+ * Like `dependencySlices`, but inside of batches, for a case in which one step creates several objects. A DuckLake catalog has
+ * thirty tables and each commit writes to many, so no whole step is without the one in question. `about` names that one; by default
+ * the last step does.
+ */
+export function* statementSlices(
+  steps: readonly Step[],
+  about?: string,
+): Generator<readonly Step[]> {
+  const batches = steps.map((step) => statementsIn(step).map(read))
+  if (!batches.some((batch) => createdBy(batch).size > 1)) return
+  const readings = batches.flat()
+  const created = createdBy(readings)
+  const used = ({ names }: Pick<Reading, 'names'>) => [...names].filter((one) => created.has(one))
+  const sought = about
+    ? new Set(used({ names: new Set(about.toLowerCase().split(/\W+/)) }))
+    : namesOfInterest(steps.map(read), created)
+  if (sought.size === 0) return
+  const names = closure(readings, sought, (one) => (isSelect(one) ? undefined : used(one)[0]))
+  const ofLast = new Set(about ? [] : batches.at(-1)?.map(textOf))
+  const isNeeded = (one: Reading) => used(one).every((name) => names.has(name))
+  const needed = readings.filter(isNeeded)
+  const writes = needed.filter((one) => !isSelect(one) || ofLast.has(textOf(one)))
+  const plain = writes.filter((one) => !isTransaction(one))
+  for (const guess of [plain, withoutEmptyTransactions(writes), withoutEmptyTransactions(needed)]) {
+    const kept = new Set(guess)
+    yield steps.flatMap((step, at) => withOnly(kept, step, batches[at] ?? []))
+  }
+}
+
+function statementsIn(step: Step): readonly Step[] {
+  if (step.kind !== 'statement') return [step]
+  return textsIn(step.statement.sql).map((text) => ({ ...step, statement: statement(text) }))
+}
+
+/** The text for PostgreSQL loses the same statements. */
+function withOnly(kept: ReadonlySet<Reading>, step: Step, batch: readonly Reading[]): Step[] {
+  const isKept = batch.map((one) => kept.has(one))
+  if (!isKept.includes(false)) return [step]
+  if (!isKept.includes(true) || step.kind !== 'statement') return []
+  const part = (text: string) => textsIn(text).filter((_, at) => isKept[at])
+  const { sql, postgres } = step.statement
+  const shorter = withSql(step.statement, part(sql).join('; '))
+  const second = postgres && { postgres: part(postgres).join('; ') }
+  return [{ ...step, statement: { ...shorter, ...second } }]
+}
+
+function withoutEmptyTransactions(readings: readonly Reading[]): readonly Reading[] {
+  const kept = new Set(readings)
+  const previous = new Map<string, Reading>()
+  for (const one of readings) {
+    const before = previous.get(one.step.session)
+    if (before?.kind === 'BEGIN' && ['COMMIT', 'ROLLBACK'].includes(one.kind))
+      for (const end of [before, one]) kept.delete(end)
+    previous.set(one.step.session, one)
+  }
+  return [...kept]
+}
+
+function createdBy(readings: readonly Reading[]): ReadonlySet<string> {
+  return new Set(readings.flatMap(({ defines }) => defines ?? []))
+}
+
+const textsIn = (sql: string) => splitStatements(sql).map(({ text }) => text)
+const isSelect = ({ kind }: Reading) => kind === 'SELECT'
+const textOf = ({ step }: Reading) => (step.kind === 'statement' ? step.statement.sql : '')
 
 /** What a guess has: queries, which seldom change what a later statement answers, and transaction control. */
 const GUESSES = [
@@ -84,14 +154,18 @@ function namesOfInterest(readings: readonly Reading[], created: ReadonlySet<stri
 }
 
 /** Adds every name that the definitions of these names use, such as a view's tables or a table's sequence. */
-function closure(readings: readonly Reading[], seed: ReadonlySet<string>): ReadonlySet<string> {
+function closure(
+  readings: readonly Reading[],
+  seed: ReadonlySet<string>,
+  targetOf = (one: Reading) => one.defines,
+): ReadonlySet<string> {
   const names = new Set(seed)
-  const created = new Set(readings.flatMap(({ defines }) => defines ?? []))
+  const created = createdBy(readings)
   for (let size = -1; size !== names.size; ) {
     size = names.size
-    for (const { defines, names: used } of readings) {
-      if (defines === undefined || !names.has(defines)) continue
-      for (const name of used) if (created.has(name)) names.add(name)
+    for (const one of readings) {
+      if (!names.has(targetOf(one) ?? '')) continue
+      for (const name of one.names) if (created.has(name)) names.add(name)
     }
   }
   return names

@@ -2,7 +2,7 @@ import type { Plan, Step } from '../model/plan.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { fewerSessions, plansOf } from './removals.js'
 import type { ReduceOptions, Search } from './search.js'
-import { dependencySlices, smallestSlice } from './slice.js'
+import { dependencySlices, smallestSlice, statementSlices } from './slice.js'
 import { sweep } from './sweep.js'
 
 export async function reduceSessions(search: Search): Promise<void> {
@@ -16,20 +16,30 @@ export async function reduceSessions(search: Search): Promise<void> {
   }
 }
 
-/** Whether `known` has answers, but none to the candidate that is tried first since a later release. */
-export function isOlderJournal(search: Search, { known }: ReduceOptions): boolean {
+/**
+ * Keeps the steps up to the mismatch, and of their batches only what it depends on. Says whether the case ends with its mismatch
+ * now: then no shorter beginning shows it, and each would cost nearly a whole run.
+ */
+export async function cutToMismatch(search: Search, { mismatch }: ReduceOptions): Promise<boolean> {
+  if (!mismatch) return false
   const { plan } = search
-  const likely = smallestSlice(plan.steps)
-  return (
-    known !== undefined && known.size > 0 && !!likely && search.isNew({ ...plan, steps: likely })
-  )
+  const { stepIndex, summary } = mismatch
+  const isOfStep = stepIndex !== undefined
+  const upToIt = isOfStep ? plan.steps.slice(0, stepIndex + 1) : plan.steps
+  const guesses = [...statementSlices(upToIt, isOfStep ? undefined : summary), upToIt]
+  if (!search.beganWithout(guesses)) await firstOf(search, guesses)
+  return isOfStep && search.plan.steps.length <= upToIt.length
 }
 
 /** Mostly the last step fails, so the smallest guess comes first. `keepsQueries`: as in an older release's journal. */
-export async function reduceEnds(search: Search, keepsQueries: boolean): Promise<void> {
+export async function reduceEnds(
+  search: Search,
+  keepsQueries: boolean,
+  isCut: boolean,
+): Promise<void> {
   const likely = keepsQueries ? undefined : smallestSlice(search.plan.steps)
   if (likely) await firstOf(search, [likely])
-  await truncate(search)
+  if (!isCut) await truncate(search)
   await firstOf(search, dependencySlices(search.plan.steps, { keepsQueries }))
 }
 

@@ -119,7 +119,8 @@ async function reduceSure(
     attempts: () => 1,
     isKept: options.journal !== undefined,
   })
-  const reduction = await reduceCase(task.original, runner.stillFails, common(task, options))
+  const how = { ...common(task, options), mismatch: task.runs.last?.mismatch }
+  const reduction = await reduceCase(task.original, runner.stillFails, how)
   const count = (times: number) =>
     unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
   // A crash or a hang is run only once, because each costs a restart or a time limit.

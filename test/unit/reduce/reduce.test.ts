@@ -157,6 +157,18 @@ test('within two executions for each needed step and halving', async () => {
   expect(result.executions).toBeLessThanOrEqual(2 * 3 * 8 + 16)
 })
 
+test('no beginning that ends before the known mismatch is run', async () => {
+  const texts = Array.from({ length: 64 }, (_, n) => `SELECT ${n}`)
+  const tried: number[] = []
+  const fails = async ({ plan }: Case) => {
+    tried.push(plan.steps.length)
+    return sqls(plan).includes('SELECT 49')
+  }
+  const options = { ...UNLIMITED, onlySteps: true, mismatch: { stepIndex: 49, summary: '' } }
+  await reduceWhile(caseOf(texts.map((sql) => step('a', sql))), fails, options)
+  expect(tried).toEqual([50, 1])
+})
+
 test('sessions are merged where one is enough and kept where not', async () => {
   const steps = [
     step('a', 'BEGIN'),

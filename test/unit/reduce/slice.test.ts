@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Step } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
-import { dependencySlices } from '../../../src/reduce/slice.js'
+import { dependencySlices, statementSlices } from '../../../src/reduce/slice.js'
 import { tidy } from '../../../src/reduce/tidy.js'
 
 const step = (text: string): Step => {
@@ -47,6 +47,43 @@ test('a COMMIT depends on what its session used last', () => {
     'a: CREATE TABLE t (i INT)',
     'a: INSERT INTO t SELECT 1',
     'a: COMMIT',
+  ])
+})
+
+const BATCHES = [
+  'a: CREATE SCHEMA s',
+  'a: CREATE TABLE s.t (i INT); CREATE TABLE s.u (i INT); CREATE TABLE s.noise (i INT)',
+  'a: BEGIN',
+  'a: INSERT INTO s.noise SELECT * FROM s.t',
+  'b: BEGIN',
+  'a: COMMIT',
+  'b: DELETE FROM s.noise; INSERT INTO s.t SELECT * FROM s.u',
+  'b: COMMIT',
+  'b: SELECT * FROM s.u',
+  'a: SELECT * FROM s.t',
+].map(step)
+
+test('batches keep the statements on the tables that the last step reads, and on those that fill them', () => {
+  const tables = ['a: CREATE SCHEMA s', 'a: CREATE TABLE s.t (i INT); CREATE TABLE s.u (i INT)']
+  const [write, last] = ['b: INSERT INTO s.t SELECT * FROM s.u', 'a: SELECT * FROM s.t']
+  expect([...statementSlices(BATCHES)].map(shown)).toEqual([
+    [...tables, write, last],
+    [...tables, 'b: BEGIN', write, 'b: COMMIT', last],
+    [...tables, 'b: BEGIN', write, 'b: COMMIT', 'b: SELECT * FROM s.u', last],
+  ])
+})
+
+test('a wrong end state names its table', () => {
+  const [smallest] = statementSlices(BATCHES, 'rows:s.u differs')
+  expect(shown(smallest)).toEqual(['a: CREATE SCHEMA s', 'a: CREATE TABLE s.u (i INT)'])
+})
+
+test('the text for PostgreSQL loses the same statements', () => {
+  const text = (type: string) => `CREATE TABLE u (i INT); CREATE TABLE t (b ${type})`
+  const both = statement(text('BLOB'), { postgres: text('BYTEA') })
+  const [smallest] = statementSlices([{ kind: 'statement', session: 'a', statement: both }], 't')
+  expect(smallest).toMatchObject([
+    { statement: { sql: 'CREATE TABLE t (b BLOB)', postgres: 'CREATE TABLE t (b BYTEA)' } },
   ])
 })
 

@@ -21,6 +21,7 @@ const TEXTS = [
   'COMMIT',
   'DELETE FROM t WHERE i > 1',
   'CREATE TABLE t (i INT)',
+  'CREATE TABLE t (i INT); CREATE TABLE u (i INT)',
 ]
 
 const anyPlan: fc.Arbitrary<Plan> = fc
@@ -133,7 +134,8 @@ test('a reduction that was stopped goes on where it stopped, runs nothing twice 
       fc.string(),
       fc.nat(30),
       fc.constantFrom(1, 3),
-      async (plan, salt, stopAfter, workers) => {
+      fc.option(fc.nat(13), { nil: undefined }),
+      async (plan, salt, stopAfter, workers, stepIndex) => {
         const known = new Map<string, CandidateResult>()
         const ran: string[] = []
         const stillFails = async ({ plan: candidate }: Case): Promise<CandidateResult> => {
@@ -142,7 +144,8 @@ test('a reduction that was stopped goes on where it stopped, runs nothing twice 
           return { fails: hash(salt + key) % 3 === 0 }
         }
         const remember = (key: string, answer: CandidateResult) => void known.set(key, answer)
-        const whole = { maxExecutions: 100_000, shouldStop: () => false, workers }
+        const mismatch = { stepIndex, summary: 'rows:t differs' }
+        const whole = { maxExecutions: 100_000, shouldStop: () => false, workers, mismatch }
         const original = { header: {}, plan }
         const straight = await reduceCase(original, stillFails, whole)
         ran.length = 0
@@ -155,5 +158,5 @@ test('a reduction that was stopped goes on where it stopped, runs nothing twice 
         expect(new Set(ran).size).toBe(ran.length)
       },
     ),
-    { numRuns: 30 },
+    { numRuns: 200 },
   ))
