@@ -26,7 +26,7 @@ interface Placed {
   readonly sql: string
 }
 
-/** The plan up to the violation, and the check as its last step: whoever runs it sees the rows. The shortest is first. */
+/** The plan up to the violation, and the check as its last step: whoever runs it sees the rows. The likeliest is first. */
 export function askInPlan({ plan, subject }: Evidence, shown: InvariantFailure): readonly Plan[] {
   if (asksByItself(plan)) return []
   const records = (subject.checks ?? []).filter(({ check }) => check.oracle === ORACLE)
@@ -51,10 +51,16 @@ function questionsOf(
   const { invariant: rule, after, session } = violation
   const catalog = catalogAt(plan, violation)
   if (!wantsNoRows(of(rule))) return versionsTwice(records, violation, catalog)
-  return ruleQueries(violation, catalog).map((sql) => {
-    const text = questionText(of(rule), says(rule), sql)
-    return [{ after, session, sql: text }]
-  })
+  // A plan from which a commit was left out breaks the rule by itself from there on, so the unchecked commits before it are tried.
+  const checked = records.findLast(({ check }) => check.after < after)?.check.after ?? -1
+  const earlier = checkpointsOf(plan).between.filter(
+    (one) => one.after > checked && one.after < after && one.catalog.prefix === catalog.prefix,
+  )
+  return [{ after, session, catalog }, ...earlier].flatMap((place) =>
+    ruleQueries(violation, place.catalog).map((sql) => [
+      { ...place, sql: questionText(of(rule), says(rule), sql) },
+    ]),
+  )
 }
 
 function of(rule: string) {

@@ -110,6 +110,12 @@ test('whatever row the reference has, a case whose own statements break the rule
   })
 })
 
+test('a broken rule is also asked after the commits since the last check', () => {
+  const atEnd = asked('catalog', [END, 'b'], S5)
+  expect(plansFor(atEnd).map(questionsIn)).toEqual([['4 b S5'], ['3 a S5']])
+  expect(plansFor(asked('catalog', [2, 'a']), atEnd).map(questionsIn)).toEqual([['4 b S5']])
+})
+
 test('a version that shows something else is asked for twice, first without inlined tables', () => {
   const before: Row = ['shows', '1', '7 3 0.t']
   const after: Row = ['shows', '1', '7 4 0.t']
