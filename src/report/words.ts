@@ -147,6 +147,7 @@ export function replayLines(
   { targetFlags }: Started,
   finding: Pick<FindingSummary, 'id' | 'case'>,
   folder: string | undefined,
+  command: 'replay' | 'reduce' = 'replay',
 ): readonly string[] {
   // Encodes the case as it is in the log, so that masked secrets stay masked here.
   const blob = encodeText(finding.case)
@@ -157,7 +158,7 @@ export function replayLines(
   ]
   const isElsewhere = words.length === 0
   const lines = (isElsewhere ? ['case.sql'] : words).map((word) =>
-    ['npx goldeneye replay', ...[word, ...targetFlags].map(shellWord)].join(' '),
+    ['npx goldeneye', command, ...[word, ...targetFlags].map(shellWord)].join(' '),
   )
   return isElsewhere ? ['# with the case below in case.sql', ...lines] : lines
 }

@@ -60,14 +60,17 @@ export function findingBlock(
 ): readonly string[] {
   const paint = painter(color)
   const [title, ...lines] = findingText(finding, summary)
+  const commandLine = (command: 'replay' | 'reduce') =>
+    `    ${command}     ${replayLines(summary.started, finding, folder, command)[0]}`
   return [
     paint(toneOf(finding), `${glyphOf(finding)} ${title}`),
     ...lines.map(
       (line) => `    ${line.endsWith('◀') || line.includes('▶') ? paint('fail', line) : line}`,
     ),
-    ...replayLines(summary.started, finding, folder)
-      .slice(0, 1)
-      .map((line) => `    replay     ${line}`),
+    commandLine('replay'),
+    ...(folder && finding.reduced?.minimal === false
+      ? [`${commandLine('reduce')}  # not minimal yet`]
+      : []),
   ]
 }
 

@@ -155,6 +155,13 @@ describe('the final summary', () => {
     expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u)
   })
 
+  test('says how to go on with a case whose reduction was cut short', () => {
+    const cut = syntheticRun().map((one) => ('minimal' in one ? { ...one, minimal: false } : one))
+    expect(finalSummary(summarize(cut), { color: false, folder })).toContain(
+      "    reduce     npx goldeneye reduce reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'  # not minimal yet",
+    )
+  })
+
   test('is painted only when asked', () => {
     const [first] = finalSummary(summarize(syntheticRun()), { color: true, folder })
     expect(first?.startsWith(`${ESCAPE}[35m3 findings`)).toBe(true)
