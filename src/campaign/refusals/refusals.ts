@@ -63,8 +63,8 @@ export class Refusals {
     return [...this.stored.all, ...others]
   }
 
-  get isEmpty(): boolean {
-    return this.refusals.length === 0
+  get dependsOnResultTypes(): boolean {
+    return this.all.some(({ needs }) => needs.some((need) => need.includes('result:')))
   }
 
   /**

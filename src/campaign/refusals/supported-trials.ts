@@ -95,13 +95,10 @@ export class SupportedTrials {
     return untilReached(() => tryPlan(plan, sides, oracles, settings))
   }
 
-  /**
-   * Executes the plan on the reference to learn the types of its results, which only the reference knows. Skipped as
-   * long as nothing was refused.
-   */
+  /** Executes the plan on the reference to learn the types of its results, which only the reference knows. */
   private async answersOfReference(plan: Plan): Promise<readonly StepRecord[]> {
     const { sides, settings, refusals } = this.running
-    if (refusals?.isEmpty !== false || plan.clients || isAbsent(sides.reference.facts)) {
+    if (!refusals?.dependsOnResultTypes || plan.clients || isAbsent(sides.reference.facts)) {
       return []
     }
     const scope = settings.nextScope()

@@ -77,6 +77,13 @@ describe('what an unknown endpoint refuses', () => {
     expect(second.sent.filter((one) => one.includes('DATE'))).toHaveLength(1)
   })
 
+  test('is recognised by the type of a result, which its text does not show', async () => {
+    const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'no decimals' }
+    const run = refusing(/\.5/, answer)
+    await run('SELECT 1; SELECT 1.5;')
+    expect((await run('SELECT 2.5; SELECT 2;')).sent).toEqual(['SELECT 2'])
+  })
+
   test('is a column where a table cannot hold its type', async () => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'no maps' }
     const run = refusing(/MAP\(/, answer)
