@@ -89,13 +89,14 @@ function statementsIn(step: Step): readonly Step[] {
   return textsIn(step.statement.sql).map((text) => ({ ...step, statement: statement(text) }))
 }
 
-/** The text for PostgreSQL loses the same statements. */
+/** The text for PostgreSQL loses the same statements. With another number of them, the sides would no longer do the same. */
 function withOnly(kept: ReadonlySet<Reading>, step: Step, batch: readonly Reading[]): Step[] {
   const isKept = batch.map((one) => kept.has(one))
   if (!isKept.includes(false)) return [step]
   if (!isKept.includes(true) || step.kind !== 'statement') return []
   const part = (text: string) => textsIn(text).filter((_, at) => isKept[at])
   const { sql, postgres } = step.statement
+  if (postgres && textsIn(postgres).length !== batch.length) return [step]
   const shorter = withSql(step.statement, part(sql).join('; '))
   const second = postgres && { postgres: part(postgres).join('; ') }
   return [{ ...step, statement: { ...shorter, ...second } }]

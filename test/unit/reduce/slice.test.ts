@@ -87,6 +87,13 @@ test('the text for PostgreSQL loses the same statements', () => {
   ])
 })
 
+test('a batch stays whole where its text for PostgreSQL has more statements', () => {
+  const sql = 'CREATE TABLE u (i INT); CREATE TABLE t (i INT)'
+  const both = statement(sql, { postgres: `SET x = 1; ${sql}` })
+  const steps: Step[] = [{ kind: 'statement', session: 'a', statement: both }]
+  expect([...statementSlices(steps, 't')][0]).toEqual(steps)
+})
+
 test('no steps, no slices', () => expect([...dependencySlices([])]).toEqual([]))
 
 test.each([
