@@ -67,11 +67,20 @@ function sessionsOf({ steps = [], reduced }: Headlined): string | undefined {
 function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefined {
   if (!write || write.stepIndex === mismatch.stepIndex) return undefined
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
-  const after = afterStep(steps[write.stepIndex])
   const table = shortName(write.table)
+  const step = steps[write.stepIndex]
+  const after = afterStep(step && { ...step, text: fromFirstOn(table, step.text) })
   if (write.summary.startsWith('the table '))
     return `${write.summary.replace('table', () => `table ${table}`)}${where}${after}`
   return `wrong rows are left in ${table}${where}${after}: ${write.summary}`
+}
+
+/** Only the beginning of a batch fits into a headline, so the statements before the first one on this table are left out. */
+function fromFirstOn(table: string, batch: string): string {
+  const name = table.slice(table.lastIndexOf('.') + 1)
+  const all = splitStatements(batch)
+  const first = all.find(({ text }) => text.split(/\W+/).includes(name))
+  return first && first !== all[0] ? `…; ${batch.slice(first.start)}` : batch
 }
 
 /** `rows:${schema}.t differs between reference and 127.0.0.1:5432` */

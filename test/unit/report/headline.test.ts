@@ -220,6 +220,14 @@ test('a wrong write is named with the way in which it was sent', () => {
   )
 })
 
+test('of a batch, the write to the wrong table is named', () => {
+  const write = { stepIndex: 0, table: 's.file', summary: '1 row became 2' }
+  const step = { text: 'INSERT INTO s.file_stats VALUES (4); DELETE FROM s.file' }
+  expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
+    'wrong rows are left in s.file after …; DELETE FROM s.file: 1 row became 2',
+  )
+})
+
 test('another number of columns is reported with its statement', () => {
   const mismatch = { mismatch: 'type', summary: 'the number of columns differs' }
   expect(headline(mismatch, { text: 'SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)' })).toBe(
