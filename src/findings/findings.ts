@@ -347,8 +347,11 @@ export class Findings {
     fromStep: number,
   ): void {
     const { trial } = seen
-    const verdicts = trial.verdicts.filter(({ oracle }) => oracle.readsState)
-    const all = [trial, { ...trial, verdicts }].flatMap((one) => this.differencesIn(one).all)
+    // What belongs to no step is hidden behind the other differences, and shows once these are accepted.
+    const hidden = trial.verdicts
+      .filter(({ verdict }) => verdict.kind === 'mismatch' && verdict.stepIndex === undefined)
+      .map((one) => ({ ...trial, verdicts: [one] }))
+    const all = [trial, ...hidden].flatMap((one) => this.differencesIn(one).all)
     for (const difference of all) {
       const { known, key, mismatch } = difference
       if (known || !mayFollowWrite(key) || (mismatch.stepIndex ?? fromStep) < fromStep) continue

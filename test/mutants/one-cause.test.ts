@@ -3,15 +3,19 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../oracles/differential/differential.js'
-import { parseCase } from '../../src/cases/case-file.js'
+import { supportsOf } from '../../src/campaign/requirements.js'
+import { parseCase, printCase } from '../../src/cases/case-file.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
 import { differencesIn } from '../../src/findings/differences.js'
 import { findingEvents } from '../../src/findings/finding-events.js'
 import { findingOf } from '../../src/findings/investigate/finding.js'
 import { lookIntoCase } from '../../src/findings/whole-case.js'
+import { planOf } from '../../src/generate/sample.js'
+import { caseSeed } from '../../src/generate/seed.js'
 import { DIAGNOSES } from '../../src/model/diagnoses.js'
 import { judged, tryPlan } from '../../src/trial/trial.js'
+import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { FROM, Recorded } from '../unit/findings/recorded.js'
 
 let mutants: MutantSides
@@ -36,7 +40,7 @@ async function lookedInto(mutant: MutantName, text: string) {
   await lookIntoCase(trial, FROM, { sides, options, record })
   const diagnoses = record.findings.map(({ attribution }) => attribution?.diagnosis)
   const writes = record.findings.flatMap(({ write }) => write ?? [])
-  return { causes: new Set(record.causes).size, diagnoses: [...new Set(diagnoses)], writes }
+  return { causes: new Set(record.causes).size, diagnoses: [...new Set(diagnoses)], writes, record }
 }
 
 const TABLE = "CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);\nINSERT INTO t VALUES (1, '');"
@@ -88,6 +92,21 @@ test('a flaw in each of several complete answers needs no further run', async ()
   const { all, blockedAt } = await tried('tag-count-off', 'SELECT 1;\nSELECT 2;\nSELECT 3;')
   expect(blockedAt).toBeUndefined()
   expect(new Set(all.map(({ mismatch }) => mismatch.stepIndex)).size).toBe(3)
+})
+
+test('a lost DuckLake write explains the catalog rule that it breaks', {
+  timeout: 600_000,
+}, async () => {
+  const { profile } = await mutants.with('statistics-update-lost')
+  const context = { supports: supportsOf(profile).has, maxSteps: 80 }
+  const plan = planOf(ducklakeMetadata, context, caseSeed(1n, ducklakeMetadata.name, 1))
+  const { causes, record } = await lookedInto(
+    'statistics-update-lost',
+    printCase({ header: {}, plan }),
+  )
+  expect(causes).toBe(1)
+  // `known add` accepts only what the run has logged under the finding.
+  expect(record.explainedKinds).toContain('invariant')
 })
 
 test('the clocks of both sides are not shown as wrong rows', async () => {

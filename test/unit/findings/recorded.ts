@@ -13,6 +13,7 @@ export class Recorded implements FindingsRecord {
   readonly unfollowed: string[] = []
   /** The steps of the differences that a finding explains. */
   readonly explained: (number | undefined)[] = []
+  readonly explainedKinds: string[] = []
 
   finding(finding: Finding, cause: string): void {
     this.findings.push(finding)
@@ -33,5 +34,6 @@ export class Recorded implements FindingsRecord {
 
   again(_id: string, { difference }: SeenDifference): void {
     this.explained.push(difference.mismatch.stepIndex)
+    this.explainedKinds.push(difference.key.kind)
   }
 }
