@@ -1,6 +1,7 @@
 import { clipLine } from '../model/clip.js'
 import type { History } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
+import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { agreementText } from '../targets/absent.js'
 import { mismatchOf, type Trial } from './trial.js'
@@ -37,8 +38,9 @@ export function refusedByReference(
     const step = plan.steps[stepIndex]
     const error = outcomes.find((outcome) => outcome.kind === 'error')
     if (step?.kind !== 'statement' || error?.kind !== 'error') continue
-    const kind = statementKind(step.statement.sql)
-    if (kinds && !kinds.has(kind)) continue
+    const { sql } = step.statement
+    if (kinds && !kinds.has(statementKind(sql))) continue
+    const kind = statementKind(splitStatements(sql)[outcomes.indexOf(error)]?.text ?? sql)
     const [said] = error.message.trimStart().split('\n', 1)
     return clipLine(`the reference refuses ${kind}: ${said}`, SHOWN_MAX)
   }

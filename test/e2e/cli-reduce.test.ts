@@ -9,8 +9,10 @@ const ON_VECTORS = ['--subject', 'duckdb:perturbed=vectors', '--workers', '1']
 
 test('reduce: interrupted, it prints the smallest case so far and keeps what it knows', async () => {
   const place = newPlace()
-  const noise = Array.from({ length: 60 }, (_, n) => `CREATE TABLE t${n} (i INT);`)
-  writeFileSync(join(place.folder, 'long.sql'), `${[...noise, SHOWS].join('\n')};\n`)
+  // Each view is needed, so the reduction is far from its end when the signal comes.
+  const views = Array.from({ length: 30 }, (_, n) => `CREATE VIEW v${n + 1} AS FROM v${n};`)
+  const text = [`CREATE VIEW v0 AS ${SHOWS};`, ...views, 'FROM v30;'].join('\n')
+  writeFileSync(join(place.folder, 'long.sql'), text)
   const journals = join(place.folder, 'reports', 'reductions')
   const answers = () =>
     existsSync(journals)
@@ -29,4 +31,14 @@ test('reduce: interrupted, it prints the smallest case so far and keeps what it 
   const known = answers().length
   // Answers that a reduction goes on from: test/unit/reduce/speculation.test.ts holds that it ends alike.
   expect(known).toBeGreaterThan(0)
+})
+
+test('reduce: the result names the former id, and counts the statements of a batch', async () => {
+  const place = newPlace()
+  const header = '-- goldeneye case 1\n-- finding: GE-00c0ffee\n'
+  const batch = `-- @batch\nBEGIN; ${SHOWS}; COMMIT\n-- @end\n;\n`
+  writeFileSync(join(place.folder, 'a.case.sql'), header + batch)
+  const { stderr } = await start(place, ['reduce', 'a.case.sql', ...ON_VECTORS]).ended
+  expect(stderr).toContain('1 → 1 step, 3 → 1 statement')
+  expect(stderr).toContain('its file says GE-00c0ffee')
 })

@@ -1,20 +1,22 @@
 import { flagWords, targetFlags } from '../../../config/settings.js'
 import type { Finding } from '../../../findings/investigate/finding.js'
 import type { ShrinkProgress } from '../../../findings/investigate/shrink.js'
+import type { Case } from '../../../model/case.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
 import { shellWord } from '../../../model/shell-word.js'
 import { formatCount, formatDuration, plural } from '../../../report/numbers.js'
 import { visible } from '../../../report/visible.js'
+import { splitStatements } from '../../../sql/split.js'
 import { isAgreement } from '../../../targets/absent.js'
 import { freeName } from '../../new-files.js'
 import type { GivenFlags } from '../flags.js'
 
 const MATTERED_SHOWN_MAX = 6
 
-export function resultLines(finding: Finding, original: Plan): readonly string[] {
+export function resultLines(finding: Finding, original: Case): readonly string[] {
   const { reduction, id, seen, of } = finding
   if (!reduction) return []
-  const [before, after] = [sizeOf(original), sizeOf(finding.case.plan)]
+  const [before, after] = [sizeOf(original.plan), sizeOf(finding.case.plan)]
   const change = (key: keyof typeof before, noun: string) =>
     `${formatCount(before[key])} → ${plural(after[key], noun)}`
   const sizes = [
@@ -25,9 +27,13 @@ export function resultLines(finding: Finding, original: Plan): readonly string[]
   const end = reduction.minimal ? 'nothing more can go' : 'not minimal, it was stopped before'
   const shown = reduction.mattered.slice(0, MATTERED_SHOWN_MAX)
   const more = reduction.mattered.length - shown.length
+  const { finding: former = id } = original.header
   return [
     `${id}: ${sizes.join(', ')}; ${end}`,
     `  ${workText(finding)}`,
+    ...(former === id
+      ? []
+      : [`  its file says ${visible(former)}: an id is made from the smallest case`]),
     ...(finding.status === 'confirmed'
       ? []
       : [`  it shows now and then: in ${seen} of ${of} runs`]),
@@ -76,7 +82,8 @@ export function sizeOf(plan: Plan) {
     const values = params.map(({ type, text }) => type + (text ?? '')).join('')
     return sum + Buffer.byteLength(sql + values)
   }, 0)
-  return { steps: plan.steps.length, statements: statements.length, bytes }
+  const { length } = statements.flatMap(({ sql }) => splitStatements(sql))
+  return { steps: plan.steps.length, statements: length, bytes }
 }
 
 const TOLD_EVERY_MS = 1_000

@@ -184,7 +184,7 @@ function tell(
 ): number {
   if (result.kind === 'doubtful') return endWith(`${name}: ${result.because}`)
   if (!result.reduction) return endWith(`${name}: ${unseenText(result)}`)
-  for (const line of resultLines(result, loaded.case.plan)) say(line)
+  for (const line of resultLines(result, loaded.case)) say(line)
   const text = printCase(result.case)
   if (flags.output === undefined) writeCaseText(text)
   else writeNewFile({ path: flags.output, flag: '--output' }, text, false)

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { planOfStatements } from '../../../src/model/plan.js'
+import { statement } from '../../../src/model/statement.js'
+import { execute } from '../../../src/trial/trial.js'
+import { refusedByReference } from '../../../src/trial/trial-outcome.js'
+import { twoDuckDBs } from './two-duckdbs.js'
+
+const two = twoDuckDBs('outcome')
+
+test('of a batch, the statement that the reference refuses is named', async () => {
+  const plan = planOfStatements([statement('SELECT 1; COMMIT')])
+  const { reference, settings } = two
+  const side = { scope: settings.nextScope(), settings, oracles: [], profile: undefined }
+  const history = await execute(plan, reference, side)
+  expect(refusedByReference(plan, history)).toMatch(/^the reference refuses COMMIT: /)
+})
