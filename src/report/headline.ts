@@ -75,11 +75,13 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   return `wrong rows are left in ${table}${where}${after}: ${write.summary}`
 }
 
-/** Only the beginning of a batch fits into a headline, so the statements before the first one on this table are left out. */
+/** Only the beginning of a batch fits into a headline, so the statements before the first write to this table are left out. */
 function fromFirstOn(table: string, batch: string): string {
   const name = table.slice(table.lastIndexOf('.') + 1)
   const all = splitStatements(batch)
-  const first = all.find(({ text }) => text.split(/\W+/).includes(name))
+  const onIt = all.filter(({ text }) => text.split(/\W+/).includes(name))
+  const first =
+    onIt.find(({ text }) => /^(?:INSERT|UPDATE|DELETE|MERGE)/.test(statementKind(text))) ?? onIt[0]
   return first && first !== all[0] ? `…; ${batch.slice(first.start)}` : batch
 }
 

@@ -222,7 +222,9 @@ test('a wrong write is named with the way in which it was sent', () => {
 
 test('of a batch, the write to the wrong table is named', () => {
   const write = { stepIndex: 0, table: 's.file', summary: '1 row became 2' }
-  const step = { text: 'INSERT INTO s.file_stats VALUES (4); DELETE FROM s.file' }
+  const step = {
+    text: 'CREATE TABLE s.file (i INT); INSERT INTO s.file_stats VALUES (4); DELETE FROM s.file',
+  }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
     'wrong rows are left in s.file after …; DELETE FROM s.file: 1 row became 2',
   )
