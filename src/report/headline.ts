@@ -2,6 +2,7 @@ import { aroundChange, clip } from '../model/clip.js'
 import { staleCause } from '../model/diagnoses.js'
 import { UNFINISHED } from '../model/outcome.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
+import { wordTable } from '../model/word-table.js'
 import { isOfOneValue } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
@@ -54,7 +55,35 @@ export function headlineOf(finding: Headlined): string {
   const said = [driver && `${driver} is affected`, sessionsOf(finding), finding.diagnosis, words]
     .filter(Boolean)
     .join(': ')
-  return clip(visible(said.replaceAll(/\s+/g, ' ')), HEADLINE_LENGTH_MAX)
+  return clip(visible(said.replaceAll(/\s+/g, ' ')), HEADLINE_LENGTH_MAX) + reachOf(finding)
+}
+
+/** These kinds name their statement, because only some values of its type may fail. */
+const OF_UNSENT = ['row-count', 'crash', 'hang', 'outcome']
+
+/** The other types with which a value that is only selected has failed in the same way. */
+function reachOf({ mismatch, sighting, shows = [] }: Headlined): string {
+  if (!OF_UNSENT.includes(mismatch.mismatch) || !sighting || !isOfOneValue(sighting)) return ''
+  const bare = (type: string) => visible(type.replace(/\(.*\)/s, ''))
+  const own = sighting.types.map(bare)
+  const others = [...new Set(typesIn(shows).map(bare))].filter((type) => !own.includes(type))
+  const what = sighting.skeleton === 'SELECT ?' ? 'parameters' : 'values'
+  return others.length > 0 ? `; also with ${what} of type ${listed(others, TYPES_LENGTH_MAX)}` : ''
+}
+
+const ROW_COUNTS = /^the reference has (\S+) rows?, the subject (\S+)$/
+
+/** `0 rows in place of 1`, without the words for the two sides. */
+function withCounts(summary: string): string {
+  return summary.replace(
+    ROW_COUNTS,
+    (_, right, said) => `${said} row${said === '1' ? '' : 's'} in place of ${right}`,
+  )
+}
+
+/** The server's own words, without the class that goldeneye has given them. */
+function messageOf(error: string): string {
+  return error.replace(/^error (?:[^:]*: )?/, '')
 }
 
 /** A smallest case has a second session only if the fault needs it, and the last statement alone would mislead. */
@@ -72,7 +101,7 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   const after = afterStep(step && { ...step, text: fromFirstOn(table, step.text) })
   if (write.summary.startsWith('the table '))
     return `${write.summary.replace('table', () => `table ${table}`)}${where}${after}`
-  return `wrong rows are left in ${table}${where}${after}: ${write.summary}`
+  return `wrong rows are left in ${table}${where}${after}: ${withCounts(write.summary)}`
 }
 
 /** Only the beginning of a batch fits into a headline, so the statements before the first write to this table are left out. */
@@ -120,8 +149,10 @@ function shortened(ours: string, theirs: string): readonly string[] {
 function afterStep(step: EventStep | undefined): string {
   const text = step?.text.trim().replace(OF_SESSION, '$1')
   // The difference follows, and must still fit.
-  const sent = clip(withDelivery(step), STATEMENT_LENGTH_MAX / 2)
-  return text ? ` after ${clip(text, STATEMENT_LENGTH_MAX - sent.length)}${sent}` : ''
+  const sent = withDelivery(step)
+  const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
+  const failed = step?.reference?.startsWith('error ') ? 'a failed ' : ''
+  return text ? ` after ${failed}${clip(text, room)}${sent}` : ''
 }
 
 /** Nearly every object of a case is in its own schema. Other schemas and databases have the name that their case gave them. */
@@ -147,7 +178,9 @@ const WORDS: Readonly<Record<string, Words>> = {
     )
     // A list that is compared as a whole has no inner type in `shows`.
     const named = (one: string) =>
-      one === 'LIST' && one === type && sighting?.types.length === 1 ? sighting.types.join() : one
+      one === 'LIST' && one === type && sighting?.types.length === 1
+        ? sighting.types.join()
+        : one.replaceAll(' in LIST', '[]')
     const types = listed([...new Set([type, ...typesIn(alike)])].map(named), TYPES_LENGTH_MAX)
     if (sighting?.fault === RAW_BYTES)
       return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
@@ -158,7 +191,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     const [right = '', rest = ''] =
       halves?.find(([one = '', other]) => other && !one.includes(' | ')) ?? []
     const [, reads, text] = /^( \([^()]*\))?: (.*)\)$/s.exec(rest) ?? []
-    const manner = how.startsWith('another ') ? '' : ` (${how})`
+    const manner = how.startsWith('another ') || isUnreadable(how) ? '' : ` (${how})`
     // The statement comes last, so that a long headline loses its end and not the values.
     if (text === undefined) return `a wrong value of type ${types}${manner}: ${summary}${where}`
     const needs = sighting?.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
@@ -168,11 +201,11 @@ const WORDS: Readonly<Record<string, Words>> = {
       return `a wrong value of type ${types}: ${sent}`
     // Only where a client was seen to misread such a text is that claimed.
     return reads === undefined || reads.startsWith(' (oid ')
-      ? `values of type ${types} are not written as PostgreSQL or DuckDB writes them: ${sent}`
+      ? `a value of type ${types} is not in PostgreSQL's text format: ${sent}`
       : `clients misread values of type ${types}: ${sent}${reads}`
   },
   'row-count': (finding) =>
-    `the number of rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
+    `the number of rows is wrong${during(finding)}: ${withCounts(finding.mismatch.summary)}`,
   'affected-rows': (finding) =>
     `the number of changed rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
   order: (finding) => `the rows come in the wrong order${during(finding)}`,
@@ -187,17 +220,16 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { summary, subject } = finding.mismatch
     if (summary.startsWith('no session ')) return `no session can be opened: ${subject}`
     // The connection may be there still, and the database behind it not.
-    return subject.includes('(crash)')
-      ? `${summary}: ${statementOf(finding) || 'a statement'}`
-      : `the connection is closed${during(finding)}`
+    if (subject.includes('(crash)')) return `${summary}: ${statementOf(finding) || 'a statement'}`
+    const [, error] = /^(error .*); unknown /.exec(stepOf(finding)?.subject ?? '') ?? []
+    return `the connection is closed${during(finding)}${error ? `, after the error: ${messageOf(error)}` : ''}`
   },
   hang: (finding) =>
     `${finding.mismatch.subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`,
   outcome: (finding) => {
     const { mismatch } = finding
-    const isRefused = mismatch.subject.startsWith('error ')
-    if (isRefused)
-      return `an error comes${during(finding)}: ${mismatch.subject.replace(/^error /, '')}`
+    if (mismatch.subject.startsWith('error '))
+      return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
     if (mismatch.reference.startsWith('error '))
       return `no error comes${atStatement(finding)}, and right is ${mismatch.reference}`
     return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
@@ -270,7 +302,7 @@ function wrongCellsOf({ mismatch: { summary }, reduced }: Headlined): string {
   const isWrong = (_: string, at: number) => ours[at] !== theirs[at]
   const plain = (cell: string) =>
     /^\?"(?!NULL")((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1') ??
-    cell.replace(/^\?"NULL"/, 'the text NULL')
+    (cell.replace(/^\?"NULL"/, 'the text NULL') || 'an empty text')
   return [ours, theirs]
     .map((cells) => `(${cells.filter(isWrong).map(plain).join(' | ')})`)
     .join(' became ')
@@ -312,19 +344,30 @@ function during(finding: Headlined): string {
   const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
   if (isError)
     return ` in place of an error${isAny ? withDelivery(stepOf(finding)) : atStatement(finding)}`
-  const types = typesOf(finding)
-  const what = finding.sighting?.skeleton === 'SELECT ?' ? 'parameters' : 'values'
-  if (types.length > 1)
-    return ` at ${what} of type ${listed(types, TYPES_LENGTH_MAX)}${withDelivery(stepOf(finding))}`
   return atStatement(finding)
 }
 
+/** The words of a `-- @delivery` line, as the documentation of PostgreSQL has them. */
+const DELIVERY_WORDS = wordTable({
+  simple: '',
+  extended: ' in the extended protocol',
+  prepared: ' as a prepared statement',
+  pipeline: ' in a pipeline',
+  copy: ' through COPY TO STDOUT',
+  'results=binary': 'binary results',
+  'params=binary': 'binary parameters',
+  'sync=each': 'a Sync after each statement',
+  abandon: 'a portal that stays open',
+  describe: 'Describe and no Execute',
+})
+
 function withDelivery(step: EventStep | undefined): string {
-  const how = [
-    step?.delivery && `the delivery ${step.delivery}`,
-    step?.hasNull && 'a NULL parameter',
-  ]
-  return how.some(Boolean) ? ` with ${how.filter(Boolean).join(' and ')}` : ''
+  const [kind = 'simple', ...options] = step?.delivery?.split(' ') ?? []
+  const inWords = (option: string) =>
+    DELIVERY_WORDS[option] ??
+    option.replace(/^fetch=/, 'a row limit of ').replace(/^cancel=.*/, 'a cancel request')
+  const all = [...options.map(inWords), ...(step?.hasNull ? ['a NULL parameter'] : [])]
+  return `${DELIVERY_WORDS[kind] ?? ''}${all.length > 0 ? ` with ${all.join(' and ')}` : ''}`
 }
 
 /** At the end of a headline, a smallest statement may fill all that is left. */
@@ -338,7 +381,7 @@ function atStatement(finding: Headlined, isAtEnd = false): string {
     finding.reduced?.minimal &&
     finding.steps?.some((step) => /^(?:BEGIN|SET)\b/.test(statementKind(step.text)))
   const before = (isPlain || isLater) && historyOf(finding)
-  const after = before ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
+  const after = before && before !== text ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const { length } = finding.reduced?.minimal ? splitStatements(text) : []
   const count =
     length > 1 && !stepOf(finding)?.delivery?.startsWith('pipeline')
@@ -373,12 +416,6 @@ function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
   return kinds.filter((kind) => !kind.startsWith('CREATE')).join(', ')
 }
 
-/** The types that the finding is about, where other findings have the same cause. */
-function typesOf({ sighting, shows = [] }: Headlined): readonly string[] {
-  const others = sighting && isOfOneValue(sighting) ? typesIn(shows) : []
-  return others.length === 0 ? [] : [...new Set([...(sighting?.types ?? []), ...others])]
-}
-
 /** `DATE` of `DATE: rounded`. */
 function typesIn(shows: readonly string[]): readonly string[] {
   return shows.flatMap((one) => one.split(': ').slice(0, -1))
@@ -395,5 +432,6 @@ function statementOf(finding: Headlined): string {
 
 /** A driver sends PostgreSQL's words, whatever the reference is asked in their place. */
 function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
-  return (driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text).trim()
+  const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
+  return sent.trim().replace(/^;$/, '')
 }

@@ -32,7 +32,7 @@ test('a text that clients misread is shown beside its value', () => {
 test('a lost connection names the statement and the way in which it was sent', () => {
   const step = { text: 'SELECT 1', delivery: 'extended results=binary' }
   expect(headline({ mismatch: 'crash' }, step)).toBe(
-    'the connection is closed at SELECT 1 with the delivery extended results=binary',
+    'the connection is closed at SELECT 1 in the extended protocol with binary results',
   )
 })
 
@@ -87,7 +87,7 @@ test('bytes that only look like a message are not reported as that message', () 
   const summary = "the endpoint broke the protocol: a message of type '2' cannot have the length 9"
   const mismatch = { mismatch: 'protocol', summary, subject: '(bytes 32)' }
   expect(headline(mismatch, { text: "SELECT '-inf'::DATE", delivery: 'extended' })).toBe(
-    "the answer to SELECT '-inf'::DATE with the delivery extended breaks the protocol: a message of type '2' cannot have the length 9",
+    "the answer to SELECT '-inf'::DATE in the extended protocol breaks the protocol: a message of type '2' cannot have the length 9",
   )
 })
 
@@ -114,7 +114,7 @@ test('a text that no client is known to misread is only called unusual', () => {
   const summary = '(0.00) became (not DECIMAL(4,2): 0E-2)'
   const sighting = { types: ['DECIMAL(4,2)'], shows: 'DECIMAL: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    'values of type DECIMAL are not written as PostgreSQL or DuckDB writes them: 0.00 is sent as 0E-2',
+    "a value of type DECIMAL is not in PostgreSQL's text format: 0.00 is sent as 0E-2",
   )
 })
 
@@ -143,7 +143,7 @@ test('a query in a session that was just opened is named with all that came befo
 test('a wrong format names the statement and its delivery', () => {
   const mismatch = { mismatch: 'protocol', summary: 'results come as text', subject: 'text' }
   expect(headline(mismatch, { text: 'SELECT 1.50', delivery: 'extended results=binary' })).toBe(
-    'results come as text at SELECT 1.50 with the delivery extended results=binary',
+    'results come as text at SELECT 1.50 in the extended protocol with binary results',
   )
 })
 
@@ -216,7 +216,7 @@ test('a wrong write is named with the way in which it was sent', () => {
   const write = { stepIndex: 0, table: 't', summary: '1 row became 2' }
   const step = { text: 'DELETE FROM t', delivery: 'extended' }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
-    'wrong rows are left in t after DELETE FROM t with the delivery extended: 1 row became 2',
+    'wrong rows are left in t after DELETE FROM t in the extended protocol: 1 row became 2',
   )
 })
 
@@ -267,7 +267,7 @@ test('a ReadyForQuery too many is named by the paged query before it', () => {
   expect(
     headline({ mismatch: 'protocol', summary, subject: 'bytes 5a', stepIndex: 1 }, {}, { steps }),
   ).toBe(
-    'a ReadyForQuery comes in place of the next answer after FROM t with the delivery extended fetch=2',
+    'a ReadyForQuery comes in place of the next answer after FROM t in the extended protocol with a row limit of 2',
   )
 })
 
@@ -276,7 +276,7 @@ test.each([
     { mismatch: 'crash' },
     { text: 'SELECT $1', delivery: 'extended', hasNull: true },
     {},
-    'extended and a NULL parameter',
+    'extended protocol with a NULL parameter',
   ],
   [
     { mismatch: 'value', summary: '(0) became (not INTEGER: false)' },
@@ -373,12 +373,47 @@ test.each([
 })
 
 test.each([
-  ['SELECT VARCHAR::BIT', 'at values of type BIT, DATE'],
-  ['SELECT ?', 'at parameters of type BIT, DATE'],
-  ['SELECT INTEGER UNION ALL SELECT INTEGER', 'at SELECT INTEGER UNION ALL'],
-])('types stand for a statement only if it selects one value: %s', (skeleton, words) => {
-  const more = { sighting: { skeleton, types: ['BIT'] }, shows: ['DATE: fewer rows'] }
-  expect(headline({ mismatch: 'row-count' }, { text: skeleton }, more)).toContain(words)
+  ['SELECT VARCHAR::BIT', '; also with values of type DATE, DECIMAL'],
+  ['SELECT ?', '; also with parameters of type DATE, DECIMAL'],
+  ['SELECT INTEGER UNION ALL SELECT INTEGER', ''],
+])('other types follow the statement, and only if it selects one value: %s', (skeleton, reach) => {
+  const shows = ['BIT', 'DATE', 'DECIMAL(4,1)', 'DECIMAL(9,4)'].map((type) => `${type}: fewer rows`)
+  const more = { sighting: { skeleton, types: ['BIT'] }, shows }
+  const mismatch = { mismatch: 'row-count', summary: 'the reference has 1 row, the subject 0' }
+  expect(headline(mismatch, { text: skeleton }, more)).toBe(
+    `the number of rows is wrong at ${skeleton}: 0 rows in place of 1${reach}`,
+  )
+})
+
+test.each([
+  ['copy', ' through COPY TO STDOUT'],
+  ['prepared params=binary', ' as a prepared statement with binary parameters'],
+  ['pipeline sync=each', ' in a pipeline with a Sync after each statement'],
+  ['simple cancel=50', ' with a cancel request'],
+  ['extended messages=PBE', ' in the extended protocol with messages=PBE'],
+])('the delivery %s is said in words', (delivery, words) => {
+  expect(headline({ mismatch: 'hang' }, { text: 'SELECT 1', delivery })).toBe(
+    `no answer comes at SELECT 1${words}`,
+  )
+})
+
+test('an error is quoted in the words of the server, also before a closed connection', () => {
+  const error = 'error other without SQLSTATE: index: out of range'
+  expect(headline({ mismatch: 'outcome', subject: error }, { text: ';' })).toBe(
+    'an error comes at an empty statement: index: out of range',
+  )
+  const step = { text: 'SELECT 1', subject: `${error}; unknown (connection-lost): closed` }
+  expect(headline({ mismatch: 'crash' }, step)).toBe(
+    'the connection is closed at SELECT 1, after the error: index: out of range',
+  )
+})
+
+test('a statement that fails and still leaves rows is called failed', () => {
+  const write = { stepIndex: 0, table: 't', summary: 'the reference has 0 rows, the subject 1' }
+  const step = { text: 'INSERT INTO t VALUES (1), (1)', reference: 'error constraint' }
+  expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
+    'wrong rows are left in t after a failed INSERT INTO t VALUES (1), (1): 1 row in place of 0',
+  )
 })
 
 test('a smallest statement at the end of a headline is shown whole', () => {
@@ -393,7 +428,7 @@ test('a hang in place of an error names its delivery, and says that the answer h
   const subject = lateAnswer({ timeoutMs: 5 }, true).detail
   const hang = { mismatch: 'hang', reference: 'error catalog', subject }
   expect(headline(hang, { delivery: 'extended fetch=2' })).toBe(
-    'the answer begins and does not end in place of an error with the delivery extended fetch=2',
+    'the answer begins and does not end in place of an error in the extended protocol with a row limit of 2',
   )
 })
 
