@@ -29,6 +29,7 @@ const ODDITIES: readonly IsOdd[] = [
   (statement) => nodesOf(statement, 'TypeModifiers').some((one) => !listIn(one)),
   endsEarly,
   selectsFromNothing,
+  namesTableAsPlace,
 ]
 
 function oddities(tree: SyntaxTree): readonly IsOdd[] {
@@ -57,6 +58,14 @@ function endsEarly(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
     if (/^values$/i.test(text))
       return next === ')' || (next === '(' && all[index + 2]?.text === ')')
     return text === ',' && (next === undefined || /^[)\]}]$|^from$/i.test(next))
+  })
+}
+
+/** `"${schema:lake}".t` without its `.t` is a table that is called like a schema. */
+function namesTableAsPlace(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
+  return tokens.slice(statement.start, statement.end).some(({ text }, index, all) => {
+    const isOfTable = /^(?:table|into|from|update|exists|view)$/i.test(all[index - 1]?.text ?? '')
+    return isOfTable && /^"?\$\{(?:schema|db)\b/.test(text) && all[index + 1]?.text !== '.'
   })
 }
 

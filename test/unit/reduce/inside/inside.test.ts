@@ -153,6 +153,10 @@ describe('what is not worth running', () => {
     ['SELECT f(1, 2)', 'SELECT f(2)', true],
     ['CREATE TABLE t (a DECIMAL(9, 1))', 'CREATE TABLE t (a DECIMAL())', false],
     ['SELECT 1 + 2', 'SELECT 1 +', false],
+    ['DROP TABLE "${schema:lake}".t', 'DROP TABLE "${schema:lake}"', false],
+    ['DROP TABLE "${schema:lake}".t', 'DROP TABLE t', true],
+    ['FROM ${db:crm}.t', 'FROM ${db:crm}', false],
+    ['DROP SCHEMA IF EXISTS "${schema:lake}" CASCADE', 'DROP SCHEMA "${schema:lake}"', true],
   ])('%s → %s: %s', (before, after, isWorth) => {
     const tree = parseText(before, grammar)
     expect(tree && sensibleAfter(tree, grammar)(after)).toBe(isWorth)
