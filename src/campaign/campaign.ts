@@ -4,7 +4,7 @@ import { skippedAsKnown } from '../findings/accepted/known-events.js'
 import { Findings } from '../findings/findings.js'
 import { FindingsLog } from '../findings/findings-log.js'
 import type { Investigation } from '../findings/investigate/investigate.js'
-import { EARLY_WORKLOAD, type OwnLosses } from '../findings/own-losses.js'
+import type { OwnLosses } from '../findings/own-losses.js'
 import { type CaseInParts, inParts } from '../findings/rest-of-case.js'
 import { stepText } from '../findings/steps-shown.js'
 import { unanswered } from '../findings/unanswered.js'
@@ -16,7 +16,7 @@ import { TargetLost } from '../model/errors.js'
 import type { CaseId, Plan } from '../model/plan.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
-import { QUESTIONS } from '../report/case-tables.js'
+import { EARLY_WORKLOAD, QUESTIONS } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
 import { skeleton } from '../sql/skeleton.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
@@ -184,7 +184,6 @@ class Campaign {
       new SupportedTrials({
         ...{ sides, oracles, refusals, grammar },
         settings: { ...this.findings.settings, onClients, timeoutMs },
-        onAgain: () => this.findings.begin(this.current),
         untilReached: (act) => untilReached(sides, stop, act),
       })
     this.trials = trialsWithin(settings.timeoutMs)
@@ -318,7 +317,7 @@ class Campaign {
       },
       onDone: (planned, run) => {
         ran.set(planned, run)
-        isDifferent ||= mismatchOf(run.part.trial) !== undefined
+        isDifferent ||= hasDifference(run)
         this.reportAgreed(cases, ran)
       },
       onLost: ({ id }, lost) => {
@@ -332,7 +331,7 @@ class Campaign {
   private reportAgreed(cases: PlannedCase[], ran: ReadonlyMap<PlannedCase, CaseRun>): void {
     for (let next = cases[0]; next; next = cases[0]) {
       const run = ran.get(next)
-      if (!run || mismatchOf(run.part.trial)) return
+      if (!run || hasDifference(run)) return
       cases.shift()
       this.report(next, run, { trial: run.part.trial, parts: [run.part], done: [] })
     }
@@ -359,8 +358,10 @@ class Campaign {
     const isAsBefore = this.options.endsAsBefore?.(
       hashesOf(first.trial.evidence, { plan, profile }),
     )
-    const consider = ({ trial }: SupportedTrial) =>
-      this.findings.consider(isAsBefore ? withoutHiddenState(trial) : trial, id)
+    const consider = async ({ trial, hung }: SupportedTrial) => {
+      for (const one of hung) await this.findings.consider(one, id)
+      return this.findings.consider(isAsBefore ? withoutHiddenState(trial) : trial, id)
+    }
     const parts = [first]
     const seen = await consider(first)
     const startedMs = this.options.nowMs()
@@ -487,4 +488,8 @@ class Campaign {
 
 interface JudgedCase extends CaseInParts {
   readonly parts: readonly SupportedTrial[]
+}
+
+function hasDifference({ part: { trial, hung } }: CaseRun): boolean {
+  return hung.length > 0 || mismatchOf(trial) !== undefined
 }

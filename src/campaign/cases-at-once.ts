@@ -20,7 +20,7 @@ export interface CaseRun {
   readonly elapsedMs: number
 }
 
-interface AtOnceContext<Ready> extends Omit<TrialContext, 'sides' | 'onAgain' | 'untilReached'> {
+interface AtOnceContext<Ready> extends Omit<TrialContext, 'sides' | 'untilReached'> {
   readonly lanes: readonly Sides[]
   readonly signal: AbortSignal
   readonly nowMs: () => number
@@ -51,8 +51,12 @@ export async function runAtOnce<Ready extends ReadyCase>(
     running.add(ready)
     onRunning([...running])
     const settings = { ...context.settings, onLost: (lost: LostConnection) => onLost(ready, lost) }
-    const quiet = { onAgain: () => undefined, untilReached: <T>(act: () => Promise<T>) => act() }
-    const trials = new SupportedTrials({ ...context, ...quiet, settings, sides })
+    const trials = new SupportedTrials({
+      ...context,
+      settings,
+      sides,
+      untilReached: (act) => act(),
+    })
     const part = await unlessCutShort(() => trials.run(ready.plan)).finally(() =>
       running.delete(ready),
     )

@@ -3,6 +3,7 @@ import type { TargetLost } from '../model/errors.js'
 import type { Unknown, Violation } from '../model/outcome.js'
 import { planOfStatements } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
+import { EARLY_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody } from '../report/events.js'
 import { readOwnName } from '../targets/own-names.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
@@ -10,9 +11,6 @@ import { findingEvents } from './finding-events.js'
 import { findingOf } from './investigate/finding.js'
 import { foundLoss } from './loss.js'
 import { observedText } from './losses.js'
-
-/** The workload name of cases that were made from goldeneye's own statements. */
-export const EARLY_WORKLOAD = 'probe'
 
 /**
  * Collects statements of goldeneye's own that the subject never answered. Those from before the campaign are kept until

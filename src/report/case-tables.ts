@@ -14,8 +14,16 @@ export type WorkloadSummary = CaseTables['workloads'][number]
 /** The workload name of the small questions with which a run of all workloads begins. */
 export const QUESTIONS = 'questions'
 
+/** The same for the statements with which goldeneye learned what the endpoint supports, where these had no proper answer. */
+export const EARLY_WORKLOAD = 'probe'
+
+/** Small questions are the same in every run, and do not count as its cases. */
+export function isQuestion(workload: string): boolean {
+  return workload === QUESTIONS || workload === EARLY_WORKLOAD
+}
+
 export function questionsIn(workloads: readonly WorkloadSummary[]): number {
-  return workloads.find(({ workload }) => workload === QUESTIONS)?.cases ?? 0
+  return sum(workloads, ({ workload, cases }) => (isQuestion(workload) ? cases : 0))
 }
 
 export type CaseTables = Readonly<ReturnType<typeof caseTables>>

@@ -1,3 +1,4 @@
+import { unanswered } from '../../findings/unanswered.js'
 import type { StepRecord } from '../../model/history.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
@@ -6,7 +7,15 @@ import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
-import { execute, type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
+import {
+  execute,
+  judged,
+  mismatchesOf,
+  type Sides,
+  type Trial,
+  type TrialSettings,
+  tryPlan,
+} from '../../trial/trial.js'
 import { isCleanRefusalAt, isRefusedAt, type Refusals } from './refusals.js'
 import type { StoredTypes } from './stored-types.js'
 
@@ -21,7 +30,6 @@ export interface TrialContext {
   readonly refusals: Refusals | undefined
   /** DuckDB's grammar, which is needed to remove columns from a case. */
   readonly grammar?: () => Promise<Grammar | undefined>
-  readonly onAgain: () => void
   /** Repeats an action that failed because a target was lost, once the target is reachable again. */
   readonly untilReached: <T>(act: () => Promise<T>) => Promise<T>
 }
@@ -34,6 +42,8 @@ export interface SupportedTrial {
    */
   readonly refused: readonly CountedReason[]
   readonly simplified: readonly CountedReason[]
+  /** Earlier attempts in which an answer did not come. A hang may come and go, so the last attempt may not have it. */
+  readonly hung: readonly Trial[]
 }
 
 /** Runs cases without the parts that an unknown endpoint refuses, so that the rest of each case is judged. */
@@ -42,8 +52,8 @@ export class SupportedTrials {
 
   async run(asPlanned: Plan): Promise<SupportedTrial> {
     const { refusals } = this.running
-    if (!refusals) return { trial: await this.tryOnce(asPlanned), refused: [], simplified: [] }
-    const [refused, simplified]: [CountedReason[], CountedReason[]] = [[], []]
+    const [refused, simplified, hung]: [CountedReason[], CountedReason[], Trial[]] = [[], [], []]
+    if (!refusals) return { trial: await this.tryOnce(asPlanned), refused, simplified, hung }
     let plan = asPlanned
     for (let again = 0; ; again += 1) {
       const stored = await this.withStoredColumns(plan)
@@ -56,8 +66,8 @@ export class SupportedTrials {
       const trial = await this.tryOnce(plan)
       const isLearned =
         again < AGAIN_MAX && ((await this.learnTypes(trial)) || refusals.learn(trial))
-      if (!isLearned) return { trial, refused, simplified }
-      this.running.onAgain()
+      if (!isLearned) return { trial, refused, simplified, hung }
+      hung.push(...onlyHangs(trial, this.running.sides))
     }
   }
 
@@ -105,4 +115,10 @@ export class SupportedTrials {
     const side = { scope, settings, oracles: [], profile: sides.profile }
     return (await execute(plan, sides.reference, side)).records
   }
+}
+
+/** A trial without its refusals, which are no findings; nothing where every answer came in time. */
+function onlyHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
+  const trial = judged(evidence, sides, [unanswered])
+  return mismatchesOf(trial).some(({ mismatch }) => mismatch.mismatch === 'hang') ? [trial] : []
 }

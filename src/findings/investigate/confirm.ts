@@ -1,10 +1,12 @@
+import { isTimeout } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import { ANSWER_MS_MIN, SLOWER_MAX } from '../../trial/answer-times.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
-import { type Sides, type TrialSettings, tryPlan } from '../../trial/trial.js'
+import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
 import { describeOutcomeOf } from '../../trial/trial-outcome.js'
 import { type FoundMismatch, type MismatchSignature, showsAgain } from '../identity/signature.js'
+import { isUnanswered } from '../unanswered.js'
 
 /** How often a finding showed when its case was run again, and what the other runs showed. */
 export interface ReproductionCounts {
@@ -34,7 +36,7 @@ export async function countRuns(
   { settings, oracles, times, shouldStop = () => false }: ConfirmOptions,
 ): Promise<ReproductionCounts> {
   const instead = new Set<string>()
-  let [seen, of] = [0, 0]
+  let [seen, of, hung] = [0, 0, 0]
   let last: ReproductionCounts['last']
   // Each further run of a statement that is never answered costs its whole time limit.
   const isEnough = () => signature.mismatch === 'hang' && seen > 0
@@ -48,8 +50,15 @@ export async function countRuns(
       seen += 1
       last = { trial, mismatch }
     } else instead.add(describeOutcomeOf(trial))
+    if (!mismatch && hasOtherHang(trial, signature)) hung += 1
   }
-  return { seen, of, instead: [...instead], last }
+  // A server that hangs at times does not make its other faults flaky.
+  return { seen, of: seen > 0 ? of - hung : of, instead: [...instead], last }
+}
+
+function hasOtherHang({ evidence }: Trial, sought: MismatchSignature): boolean {
+  const { records } = evidence.subject
+  return !isUnanswered(sought) && records.some(({ outcomes }) => outcomes.some(isTimeout))
 }
 
 export function together(one: ReproductionCounts, other: ReproductionCounts): ReproductionCounts {

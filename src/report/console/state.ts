@@ -1,4 +1,4 @@
-import { clientStatementsOf, QUESTIONS } from '../case-tables.js'
+import { clientStatementsOf, isQuestion } from '../case-tables.js'
 import type { EventOf, RunEvent, TargetFactsOfRun } from '../events.js'
 
 export class LiveState {
@@ -37,7 +37,7 @@ export class LiveState {
   }
 
   private addCase(event: EventOf<'case-finished'>): void {
-    if (event.workload !== QUESTIONS) this.cases += 1
+    if (!isQuestion(event.workload)) this.cases += 1
     this.statements += event.statements
     this.clientStatements += clientStatementsOf(event)
     this.executedOnBoth += event.executedOnBoth

@@ -1,4 +1,4 @@
-import { QUESTIONS } from '../case-tables.js'
+import { isQuestion } from '../case-tables.js'
 import { plural } from '../numbers.js'
 import { visible } from '../visible.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
@@ -87,8 +87,7 @@ function fewerStatements(old: readonly GateRun[], recent: readonly GateRun[]): r
 
 function otherHashes(old: readonly GateRun[], recent: readonly GateRun[]): readonly string[] {
   const pairs = sameCases(old, recent)
-  // The small questions are the same in every run.
-  const isCase = ({ name }: Cases[number]) => !name.startsWith(`${QUESTIONS} #`)
+  const isCase = ({ name }: Cases[number]) => !isQuestion(name.replace(/ #\d+$/, ''))
   const isUnlike =
     !pairs.some(([was]) => isCase(was)) &&
     [old, recent].every((runs) => runs.some(({ cases }) => cases.some(isCase)))

@@ -40,7 +40,6 @@ function telling(lie: Lie, profile = generic) {
     settings: two.settings,
     refusals: profile.isComplete ? undefined : new Refusals(),
     grammar: duckdbGrammar,
-    onAgain: () => undefined,
     untilReached: (act) => act(),
   })
   const run = async (sql: string) => {
@@ -193,7 +192,6 @@ test('without a reference, a statement that is meant to fail is no refusal', asy
     oracles: [],
     settings: two.settings,
     refusals,
-    onAgain: () => undefined,
     untilReached: (act) => act(),
   })
   const meant = parseCase('-- @expect parser\nSELEC 1;\nSELECT 1;\n', 'x.sql').plan

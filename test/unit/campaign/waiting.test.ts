@@ -107,3 +107,29 @@ describe('the small questions', () => {
     ])
   })
 })
+
+test('a hang counts although its case is run again without a refused statement', async () => {
+  let isFirst = true
+  const subject = lyingTarget(two.honest, (sql) => {
+    if (sql.includes('list_sum'))
+      return { kind: 'error', errorClass: 'not-implemented', message: 'not supported' }
+    if (sql !== 'SELECT 7' || !isFirst) return undefined
+    isFirst = false
+    return { kind: 'unknown', reason: 'timeout', detail: 'no answer' }
+  })
+  const events: EventBody[] = []
+  await runCampaign(
+    { reference: two.reference, subject, profile: { ...generic, types: duckdb.types } },
+    {
+      ...{ seed: 1n, workloads: [asking('sums', 'SELECT list_sum([1]);\nSELECT 7;')] },
+      ...{ context: { supports: () => true, maxSteps: 10 }, budget: { cases: 1 } },
+      ...{ refusals: new Refusals(), settings: two.settings, confirm: 1, reduceBudgetMs: 0 },
+      oracles: ORACLES.filter(({ name }) => name === 'differential'),
+      ...{ pause: async () => undefined, perturbed: async () => [] },
+      ...{ nowMs: () => 0, signal: new AbortController().signal },
+    },
+    (event) => events.push(event),
+  )
+  const closed = events.filter((event) => event.type === 'finding-closed')
+  expect(closed.map(({ mismatch }) => mismatch.mismatch)).toEqual(['hang'])
+})

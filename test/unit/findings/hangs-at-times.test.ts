@@ -37,6 +37,16 @@ test('a hang in every other run does not make a wrong value flaky', async () => 
   expect(await findingsOf('SELECT 1.5::DOUBLE;', lie)).toMatchObject([{ seen: 3, of: 3 }])
 })
 
+test('a run that hangs at both of its attempts says nothing of a wrong value', async () => {
+  const lie = together(
+    wrongCells('DOUBLE', () => '7'),
+    hangsAt((count) => count === 3 || count === 4),
+  )
+  expect(await findingsOf('SELECT 1.5::DOUBLE;', lie)).toMatchObject([
+    { status: 'confirmed', seen: 2, of: 2 },
+  ])
+})
+
 test('of hangs that do not come again, the third one counts', async () => {
   const texts = ['SELECT 1', "SELECT 'a'", 'SELECT NULL']
   const times = new Map<string, number>()

@@ -3,15 +3,11 @@ import type { SideSpecs } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import type { LostConnection } from '../../../execute/execute.js'
 import { lossMismatch, lostStatement } from '../../../findings/loss.js'
-import {
-  EARLY_WORKLOAD,
-  earlyFindings,
-  lossOfOwn,
-  OwnLosses,
-} from '../../../findings/own-losses.js'
+import { earlyFindings, lossOfOwn, OwnLosses } from '../../../findings/own-losses.js'
 import { unanswered } from '../../../findings/unanswered.js'
 import { TargetLost } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
+import { EARLY_WORKLOAD } from '../../../report/case-tables.js'
 import { targetDescription } from '../../../report/events.js'
 import { absentTarget } from '../../../targets/absent.js'
 import { knock } from '../../../targets/postgres-protocol/connection/knock.js'

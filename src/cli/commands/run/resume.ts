@@ -4,7 +4,7 @@ import { type RunSoFar, soFar } from '../../../campaign/so-far.js'
 import { reportsFolder } from '../../../config/settings.js'
 import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
-import { QUESTIONS } from '../../../report/case-tables.js'
+import { isQuestion } from '../../../report/case-tables.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventOf } from '../../../report/events.js'
 import { plural } from '../../../report/numbers.js'
@@ -139,7 +139,7 @@ function contradiction(name: string, now = 'none', before = 'none'): UsageError 
 }
 
 export function tellResumed({ folder, finished }: ResumedRun): void {
-  const cases = [...finished].filter((key) => !key.startsWith(`${QUESTIONS} `)).length
+  const cases = [...finished].filter((key) => !isQuestion(key.replace(/ \d+$/, ''))).length
   noteLine(`going on with ${shownPath(folder)}: ${plural(cases, 'case')} finished so far`)
 }
 
