@@ -1,9 +1,15 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
-import { type CaseTables, QUESTIONS, questionsIn } from './case-tables.js'
+import { type CaseTables, isQuestion, questionsIn } from './case-tables.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason, EventOf } from './events.js'
-import { elsewhereText, type FindingSummary, isCounted, withCause } from './findings.js'
+import {
+  acceptedWith,
+  elsewhereText,
+  type FindingSummary,
+  isCounted,
+  withCause,
+} from './findings.js'
 import { type KnownSummary, seenKnown } from './known.js'
 import { formatCount, percent, plural } from './numbers.js'
 import { onBoth, type WithReference } from './on-both.js'
@@ -88,7 +94,9 @@ function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | unde
 
 /** How the next run ends well although findings are not mended yet. One that was seen only once cannot be accepted. */
 function howToAccept(findings: readonly FindingSummary[]): string | undefined {
-  const ids = withCause(findings).flatMap(({ id, status }) => (status === 'unconfirmed' ? [] : id))
+  const all = withCause(findings).filter(({ status }) => status !== 'unconfirmed')
+  const implied = new Set(all.flatMap((one) => acceptedWith(one, findings)))
+  const ids = all.flatMap((one) => (implied.has(one) ? [] : one.id))
   if (ids.length === 0) return undefined
   const what = ids.length === 1 ? 'it' : 'them'
   const command = `npx goldeneye known add ${ids.join(' ')} --issue URL --reason "..."`
@@ -158,7 +166,7 @@ function howToCreateFirst(files: readonly string[]): string {
 
 function whyNothingJudged(evidence: ConclusionFacts) {
   const { totals, workloads, oracles, notRun, failures, skipped, incidents = [] } = evidence
-  if (workloads.every(({ workload }) => workload === QUESTIONS)) {
+  if (workloads.every(({ workload }) => isQuestion(workload))) {
     const next =
       notRun.length > 0
         ? 'see below what was left out and why, or name another workload'

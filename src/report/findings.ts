@@ -56,6 +56,20 @@ export function withCause(findings: readonly FindingSummary[]): readonly Finding
 }
 
 /**
+ * The other forms of a finding, which `known add` accepts with it. One that is graver has to be named, because that both have one
+ * cause is not proven. One that was seen only once cannot be accepted.
+ */
+export function acceptedWith(
+  first: FindingSummary,
+  all: readonly FindingSummary[],
+): readonly FindingSummary[] {
+  return all.filter(
+    (one) =>
+      one.cause === first.id && one.status !== 'unconfirmed' && gravityIn(one) >= gravityIn(first),
+  )
+}
+
+/**
  * By what else another run knows this finding: the ids of those that it explains, of which one may name the cause there, and the
  * answers that showed them, because an id depends on how small its case became in time.
  */

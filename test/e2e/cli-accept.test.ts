@@ -25,6 +25,20 @@ test(
   },
 )
 
+test('a finding is accepted with the other forms of its cause', TIMEOUT, async () => {
+  const place = newPlace()
+  const file = join(place.folder, 'case.sql')
+  writeFileSync(file, "SELECT 'inf'::DOUBLE;\nSELECT '-inf'::DOUBLE;\nSELECT ['inf'::FLOAT];")
+  const replay = () =>
+    goldeneye(place, ['replay', file, '--subject', 'lab:mutant=plus-inf,nodes=1'])
+  const first = await replay()
+  const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
+  expect(first.stdout).toContain(`${id} also shows as GE-`)
+  const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0', '--name', 'inf']
+  expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
+  expect((await replay()).code).toBe(0)
+})
+
 const INCREMENTS = `CREATE TABLE t (c INTEGER);
 INSERT INTO t VALUES (0), (5);
 UPDATE t SET c = c + 1;

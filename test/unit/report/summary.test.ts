@@ -129,6 +129,28 @@ test('what makes the run fail comes before what was seen once', () => {
   expect(next).toContain('known add GE-00000002')
 })
 
+test('a run without a case proves nothing, whatever its small questions were called', () => {
+  const questions = ['probe', 'questions'].map((workload) => finishedCase(1, { workload }))
+  expect(summarize(numbered([started, ...questions])).conclusion).toContain(
+    'after 0 cases, 2 small questions',
+  )
+  expect(exitOf(...questions)).toEqual({ exitCode: 3, reason: 'no case was finished' })
+})
+
+test('the command that accepts a finding names only those of its forms that are graver', () => {
+  const formOf = (id: string, index: number, kind: 'tag' | 'value' | 'state') =>
+    finding({ id, index, kind }).map((event) =>
+      event.type === 'finding-closed' ? { ...event, cause: 'GE-7f3a9c21' } : event,
+    )
+  const forms = [
+    ...formOf('GE-00000002', 2, 'tag'),
+    ...formOf('GE-00000003', 3, 'value'),
+    ...formOf('GE-00000004', 4, 'state'),
+  ]
+  const { next } = summarize(numbered([started, ...finding(), ...forms]))
+  expect(next).toContain('known add GE-7f3a9c21 GE-00000004 --issue')
+})
+
 test('a run that was killed between the beginning and the end of a finding lists what it saw', () => {
   const events = numbered([started, finishedCase(1), mismatchSeen(2), ...finding().slice(0, 2)])
   const summary = summarize(events)

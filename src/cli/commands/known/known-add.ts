@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
 import { caseName, loadCase } from '../../../cases/import/load.js'
 import { readConditions } from '../../../cases/known-conditions.js'
@@ -14,6 +15,7 @@ import { differencesIn } from '../../../findings/differences.js'
 import { slugged, slugOf } from '../../../findings/identity/case-name.js'
 import { UsageError } from '../../../model/errors.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
+import { acceptedWith } from '../../../report/findings.js'
 import { agreementText } from '../../../targets/absent.js'
 import { EXIT } from '../../exit.js'
 import { confirmedMismatch, findingRecord, oneFile } from '../../one-case.js'
@@ -29,10 +31,20 @@ export async function knownAddAll(words: readonly string[], flags: GivenFlags): 
   if (words.length > 1 && flags.name !== undefined)
     throw new UsageError('--name is for one difference', 'leave it out, or accept them one by one')
   // A mistyped id must not leave half of them accepted.
-  for (const word of words) confirmedMismatch(oneFile(word, reportsFolder(flags)))
+  const files = words.map((word) => oneFile(word, reportsFolder(flags)))
+  for (const file of files) confirmedMismatch(file)
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await knownAdd(word, flags))
+  for (const file of files.flatMap(otherFormsOf).filter((one) => !files.includes(one)))
+    exitCode = Math.max(exitCode, await knownAdd(file, { ...flags, name: undefined }))
   return exitCode
+}
+
+/** The cases that the run of a finding has counted with it. Without them, the next run would report one of them in its place. */
+function otherFormsOf(file: string): readonly string[] {
+  const record = findingRecord(file)
+  const others = record ? acceptedWith(record.finding, record.run.findings) : []
+  return others.map(({ id }) => join(file, '..', '..', id, 'case.sql')).filter(existsSync)
 }
 
 /** `goldeneye known add`: accepts a difference as its run recorded it. A case without a run is run first. */
