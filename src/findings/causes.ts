@@ -328,7 +328,9 @@ function isOfType(plan: Plan, key: DifferenceKey, needs: Features): boolean {
   const others = tellingIn(needs).filter((one) => !one.startsWith('delivery:'))
   const [only, ...more] = statementsOf(plan)
   const isAlone = key.kind === 'value' && only?.params.length === 0 && more.length === 0
-  return isAlone && others.length > 0 && others.every((one) => one.startsWith('type:'))
+  // The word MAP or UNION in the name of a type is a feature, too.
+  const isType = (one: string) => one.startsWith('type:') || needs.has(`type:${one}`)
+  return isAlone && others.length > 0 && others.every(isType)
 }
 
 function deliveriesIn(features: Features): Features {

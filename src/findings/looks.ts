@@ -259,18 +259,24 @@ const VAGUE = /^(?:another|misread|NULL became|.* became no value|a value became
 /** What a server does wrong with values of more types than this one, or with all of this type. Most needs a value that is only selected. */
 export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   const { kind, shows, types, fault } = key
-  const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
-  const isUnread = shows.endsWith('no value') || fault === RAW_BYTES
-  const binary = (isAsked || fault?.startsWith('bytes ')) && isUnread && 'unreadable in binary'
+  const unread = unreadOf(plan, key)
   const raw = (AS_BYTES.test(shows) || fault === RAW_BYTES) && RAW_BYTES
-  if (!selectsValue(plan, key)) return [binary]
+  if (!selectsValue(plan, key)) return [unread]
   if (isUnsent(plan, key)) return [unsent(plan, key)]
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
   const name = types.join().replace(/\(.*\)/s, '')
   const type = `type: ${deliveryOf(plan)} ${name.replace(/\[.*/, '[]')}`
   const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
   const manner = mannerOf(key)
-  return [binary || (manner && `${manner}, alone`), (isMistaken || raw) && type, raw]
+  return [unread || (manner && `${manner}, alone`), (isMistaken || raw) && type, raw]
+}
+
+/** A server writes binary results and the data of COPY with code of their own, which is wrong for many types at once. */
+function unreadOf(plan: Plan, { shows, fault }: DifferenceKey): Look {
+  if (!/became (?:no value|an empty text)$/.test(shows) && fault !== RAW_BYTES) return undefined
+  const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
+  if (isAsked || fault?.startsWith('bytes ')) return 'unreadable in binary'
+  return deliveryOf(plan) === 'copy' && 'unreadable in COPY'
 }
 
 const AS_BYTES = /not UTF-8$|described as text and come as binary$/

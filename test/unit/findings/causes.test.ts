@@ -176,7 +176,7 @@ test('a way of sending is the same cause in a prepared statement, and in whichev
   expect(causesOf([wide, {}], ['-- @delivery extended\nSELECT 0;', {}])).toEqual([0, 1])
 })
 
-test('values that cannot be read in binary are one cause, and in text one for each type', () => {
+test('values that cannot be read in binary or in COPY are one cause, and in text one for each type', () => {
   const both = (way: string) =>
     causesOf(
       ...['DATE', 'UUID'].map(
@@ -184,7 +184,8 @@ test('values that cannot be read in binary are one cause, and in text one for ea
           [`${way}SELECT NULL::${type};`, { shows: `${type}: a value became no value` }] as const,
       ),
     )
-  expect([both('-- @delivery extended results=binary\n'), both('')]).toEqual([
+  expect(['-- @delivery extended results=binary\n', '-- @delivery copy\n', ''].map(both)).toEqual([
+    [0, 0],
     [0, 0],
     [0, 1],
   ])
@@ -610,4 +611,14 @@ test('a constant beside a VALUES list says nothing of its type', () => {
   const forms = ['0', 'c'].map((one) => skeleton(`SELECT ${one} FROM (VALUES (NULL::BLOB))`))
   const isOne = forms.map((form) => isOfOneValue({ skeleton: form, types: ['INTEGER'] }))
   expect(isOne).toEqual([false, true])
+})
+
+test('a wrong spelling of a MAP explains no lost rows beside a MAP', () => {
+  const type = 'MAP(INTEGER, INTEGER)'
+  expect(
+    causesOf(
+      [`SELECT '{1=2}'::${type};`, { types: [type], shows: 'MAP: a value became no value' }],
+      [`SELECT '{1=2}'::${type} UNION SELECT NULL;`, { kind: 'row-count' }],
+    ),
+  ).toEqual([0, 1])
 })
