@@ -22,6 +22,7 @@ export const DIAGNOSES = {
   nullParameter: 'a NULL parameter is taken for an empty text',
   parameterType: 'the declared type of a parameter is ignored',
   parameterText: 'the text of a parameter is changed',
+  binaryParameter: 'a binary parameter is read as another value',
 } as const
 
 const NO_EFFECT = /^(?:an earlier|a second) [A-Z ]+ has no effect$/

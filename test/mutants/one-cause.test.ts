@@ -215,3 +215,34 @@ test('a lost precision has one cause, also in a list, where only two deliveries 
   expect((await tried('precision-not-described', text)).all).toHaveLength(2)
   expect((await lookedInto('precision-not-described', text)).causes).toBe(1)
 })
+
+test('a wrong value, an error and a row that stays have one cause where a binary parameter is misread', async () => {
+  const binary = (type: string, sql: string) =>
+    `-- @delivery extended params=binary\n-- @params ${type} '1'\n${sql};`
+  const text = [
+    binary('BIGINT', 'SELECT $1'),
+    binary('UINTEGER', 'SELECT $1::UINTEGER'),
+    TABLE,
+    binary('BIGINT', 'DELETE FROM t WHERE k = $1'),
+  ].join('\n')
+  expect(await lookedInto('int8-parameter-reversed', text)).toMatchObject({
+    causes: 1,
+    diagnoses: [DIAGNOSES.binaryParameter],
+  })
+})
+
+test('a table that is not found after the USE of another session has that cause', async () => {
+  const text = `${TABLE}
+ATTACH ':memory:' AS m;
+SELECT 1;
+-- @session b
+USE m;
+-- @session c
+SELECT 1;
+SELECT 2;
+SELECT k FROM t;`
+  expect(await lookedInto('place-leaks', text)).toMatchObject({
+    causes: 1,
+    diagnoses: [DIAGNOSES.searchPath],
+  })
+})

@@ -3,8 +3,8 @@ import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
-import { type Parameter, type Statement, statement } from '../../model/statement.js'
-import type { Limits, Target } from '../../model/target.js'
+import { type Statement, statement } from '../../model/statement.js'
+import type { Limits } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -15,10 +15,11 @@ import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
 import { olderTransaction } from './older-transaction.js'
+import { changedParameters } from './parameters.js'
 import { nothingIn, serverFaultsIn, valuesOf } from './server-faults.js'
 
 /** A fault that the subject may have, and the plan with which the reference acts as if it had it. */
-interface Hypothesis {
+export interface Hypothesis {
   readonly diagnosis: string
   readonly plan: Plan
   /** Where another fault gives the same answer: a question to the subject, and whether its values show this one. */
@@ -64,7 +65,7 @@ export async function imitatedFault(
     ...(older
       ? [{ diagnosis: DIAGNOSES.olderTransaction, plan: evidence.plan, watch: older }]
       : []),
-    ...(await ofParameters(evidence.plan, subject, settings)),
+    ...(await changedParameters(evidence.plan, { sides, settings }, isTried)),
     ...executedTwice(evidence.plan, settings),
     ...movedByOther(found, settings),
     ...committingAtClose(evidence),
@@ -161,36 +162,6 @@ function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
       return { diagnosis: DIAGNOSES.commitsAtEnd, plan: { ...plan, steps } }
     })
     .slice(-TRIED_MAX)
-}
-
-async function ofParameters(
-  plan: Plan,
-  subject: Target,
-  settings: TrialSettings,
-): Promise<readonly Hypothesis[]> {
-  const all = statementsOf(plan).flatMap(({ params }) => params)
-  const asText = (text: string) => ({ type: 'VARCHAR', text })
-  const last = all.findLast(({ type, text }) => type === 'VARCHAR' && text !== null)
-  const echo =
-    last && statement('SELECT hex($1::VARCHAR)', { params: [last], delivery: 'extended' })
-  const [hex] = echo ? await valuesOf(planOfStatements([echo]), subject, settings) : []
-  const arrived = hex ? Buffer.from(hex, 'hex').toString() : undefined
-  const changes: Record<string, (one: Parameter) => Parameter | false> = {
-    // On the wire, the two differ only in their length, -1 and 0.
-    [DIAGNOSES.nullParameter]: ({ text }) => text === null && asText(''),
-    [DIAGNOSES.parameterType]: ({ type, text }) =>
-      type !== 'VARCHAR' && text !== null && asText(text),
-    [DIAGNOSES.parameterText]: (one) =>
-      one === last && arrived !== undefined && arrived !== one.text && asText(arrived),
-  }
-  return Object.entries(changes).flatMap(([diagnosis, change]) => {
-    const steps = plan.steps.map((step) => {
-      if (step.kind !== 'statement') return step
-      const params = step.statement.params.map((one) => change(one) || one)
-      return { ...step, statement: { ...step.statement, params } }
-    })
-    return all.some(change) ? { diagnosis, plan: { ...plan, steps } } : []
-  })
 }
 
 /** Some servers report no transaction and have one. Outside of one, each statement has another number. */
@@ -356,9 +327,13 @@ function hasSameError(
   return right === undefined || said?.includes(right) === true
 }
 
-/** The first line of the error, without its class, which a server may put in its own words. */
+/**
+ * The first line of the error, without its class, which a server may put in its own words. A missing object is described otherwise
+ * where goldeneye has qualified its name.
+ */
 function errorIn(record: StepRecord | undefined): string | undefined {
   const outcome = record?.outcomes.at(-1)
   if (outcome?.kind !== 'error') return undefined
-  return outcome.message.split('\n', 1)[0]?.replace(/^[\w ]+ Error: /, '')
+  const [line = ''] = outcome.message.split('\n', 1)
+  return line.replace(/^[\w ]+ Error: /, '').replace(/"?(\w+)"?( does not exist).*/, '$1$2')
 }

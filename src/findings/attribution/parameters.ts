@@ -1,0 +1,78 @@
+import { DIAGNOSES } from '../../model/diagnoses.js'
+import { type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
+import { type Parameter, type Statement, statement } from '../../model/statement.js'
+import type { Sides, TrialSettings } from '../../trial/trial.js'
+import type { Hypothesis } from './diagnosis.js'
+import { valuesOf } from './server-faults.js'
+
+interface Place {
+  readonly sides: Sides
+  readonly settings: TrialSettings
+}
+
+/** What a fault makes of a parameter; nothing where it leaves it alone. */
+type Change = (parameter: Parameter, sent: Statement) => Parameter | false | undefined
+
+const asText = (text: string): Parameter => ({ type: 'VARCHAR', text })
+const isBinary = ({ wire }: Statement) => wire?.parameters === 'binary'
+
+const CHANGES: Record<string, (plan: Plan, place: Place) => Change | Promise<Change>> = {
+  // On the wire, the two differ only in their length, -1 and 0.
+  [DIAGNOSES.nullParameter]: () => (one) => one.text === null && asText(''),
+  [DIAGNOSES.parameterType]: () => (one) =>
+    one.type !== 'VARCHAR' && one.text !== null && asText(one.text),
+  [DIAGNOSES.parameterText]: asEchoed(({ type }) => type === 'VARCHAR'),
+  [DIAGNOSES.binaryParameter]: asEchoed(({ type }, sent) => type !== 'VARCHAR' && isBinary(sent)),
+}
+
+/** For each fault that could change a parameter of the plan: the plan with the parameters that the server would then execute. */
+export async function changedParameters(
+  plan: Plan,
+  place: Place,
+  isTried: (diagnosis: string) => boolean,
+): Promise<readonly Hypothesis[]> {
+  const all: Hypothesis[] = []
+  for (const [diagnosis, changeOf] of Object.entries(CHANGES).filter(([one]) => isTried(one))) {
+    const change = await changeOf(plan, place)
+    if (!statementsOf(plan).some((sent) => sent.params.some((one) => change(one, sent)))) continue
+    const steps = plan.steps.map((step) => {
+      if (step.kind !== 'statement') return step
+      const params = step.statement.params.map((one) => change(one, step.statement) || one)
+      return { ...step, statement: { ...step.statement, params } }
+    })
+    all.push({ diagnosis, plan: { ...plan, steps } })
+  }
+  return all
+}
+
+/** In hexadecimal digits, so that no fault of results is in the way. */
+const ECHO = "SELECT hex($1::VARCHAR) || ' ' || typeof($1)"
+
+/** Of a long case only the last parameters are echoed. */
+const ECHOES_MAX = 200
+
+/** Has both sides say what they get for these parameters, each sent as in the plan. One changes where they get other values. */
+function asEchoed(isMeant: (parameter: Parameter, sent: Statement) => boolean) {
+  const nameOf = (one: Parameter, sent: Statement) => JSON.stringify([one, isBinary(sent)])
+  return async (plan: Plan, { sides, settings }: Place): Promise<Change> => {
+    const all = statementsOf(plan).flatMap((sent) =>
+      sent.params.flatMap((one) => {
+        const wire = isBinary(sent) ? ({ parameters: 'binary' } as const) : undefined
+        const echo = statement(ECHO, { params: [one], delivery: 'extended', wire })
+        return one.text !== null && isMeant(one, sent) ? [[nameOf(one, sent), echo] as const] : []
+      }),
+    )
+    const echoes = [...new Map(all.slice(-ECHOES_MAX))]
+    if (echoes.length === 0) return () => undefined
+    const question = planOfStatements(echoes.map(([, echo]) => echo))
+    const right = await valuesOf(question, sides.reference, settings)
+    const said = await valuesOf(question, sides.subject, settings)
+    const changed = new Map<string, Parameter>()
+    for (const [at, [name]] of echoes.entries()) {
+      const [, hex, type] = /^(\w*) (.+)$/s.exec(said[at] ?? '') ?? []
+      if (hex !== undefined && type && right[at]?.startsWith(`${hex} `) === false)
+        changed.set(name, { type, text: Buffer.from(hex, 'hex').toString() })
+    }
+    return (one, sent) => changed.get(nameOf(one, sent))
+  }
+}
