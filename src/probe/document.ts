@@ -24,8 +24,14 @@ export interface ProbeDocument {
   readonly findings: readonly ProbeFinding[]
   readonly lists: readonly ReportTable[]
   readonly more?: HtmlFragment
-  readonly isRight: boolean
+  readonly verdict: ReturnType<typeof probeVerdict>
   readonly conclusion: string
+}
+
+/** `ended`: why not all was asked. Then no difference proves nothing. */
+export function probeVerdict(differences: number, ended?: string) {
+  if (differences > 0) return 'findings'
+  return ended === undefined ? 'agree' : 'inconclusive'
 }
 
 export interface ProbeFinding {
@@ -88,7 +94,7 @@ function findingLines(finding: ProbeFinding, paint: Paint): readonly string[] {
 
 /** One page that loads nothing from the network. `tool` is the version of goldeneye. */
 export function probePage(document: ProbeDocument, tool: string): string {
-  const { header, about, settings, findings, lists, isRight } = document
+  const { header, about, settings, findings, lists, verdict } = document
   const { endpoint, reference, date } = header
   const facts = [
     fact('endpoint', seen(`${endpoint.name} ${endpoint.version}`)),
@@ -101,7 +107,7 @@ export function probePage(document: ProbeDocument, tool: string): string {
     tool,
     about,
     date,
-    verdict: isRight ? 'agree' : 'findings',
+    verdict,
     conclusion: seen(document.conclusion),
     below: html`<p class="soft">Every answer is compared with that of standalone DuckDB.</p>`,
     content: html`<dl class="facts">${facts}</dl>

@@ -7,7 +7,7 @@ import { html } from '../report/html/template.js'
 import { plural } from '../report/numbers.js'
 import { visible } from '../report/visible.js'
 import { type Sides, type TrialSettings, tryPlan } from '../trial/trial.js'
-import type { ProbeDocument } from './document.js'
+import { type ProbeDocument, probeVerdict } from './document.js'
 import { asRead, type Habits, isUnsent, objection, versionObjection } from './driver-habits.js'
 import type { ProbeReportHeader } from './report.js'
 
@@ -133,7 +133,7 @@ export function driversDocument(report: DriversReport): ProbeDocument {
       run: statement === START_UP ? undefined : statement,
     })),
     lists: [],
-    isRight: failing.length === 0,
+    verdict: probeVerdict(failing.length),
     conclusion: `${works} of ${plural(drivers.length, 'driver')} ${works === 1 ? 'works' : 'work'}`,
   }
 }

@@ -4,7 +4,7 @@ import { seen } from '../report/html/parts.js'
 import { type Html, html } from '../report/html/template.js'
 import { formatCount, plural } from '../report/numbers.js'
 import { visible } from '../report/visible.js'
-import type { ProbeDocument, ProbeFinding } from './document.js'
+import { type ProbeDocument, type ProbeFinding, probeVerdict } from './document.js'
 import {
   type CellState,
   type MatrixCell,
@@ -61,7 +61,7 @@ export function matrixDocument(report: MatrixReport): ProbeDocument {
       { title: 'Not there', heads: ['type', 'in its words'], rows: missing },
       { title: 'No values are known of', heads: ['type'], rows: unprobed.map((type) => [type]) },
     ],
-    isRight: totalsOf(report).differences === 0,
+    verdict: probeVerdict(totalsOf(report).differences, report.ended),
     conclusion: conclusionOf(report),
   }
 }
@@ -85,7 +85,8 @@ function conclusionOf(report: MatrixReport): string {
     `${formatCount(cells.wrong)} wrong`,
     `${formatCount(cells.refused)} refused`,
   ]
-  return `${plural(differences, 'difference')} in ${plural(comparisons, 'cell comparison')}: ${counted.join(', ')}`
+  const end = report.ended === undefined ? '' : `. Not all was asked: ${report.ended}`
+  return `${plural(differences, 'difference')} in ${plural(comparisons, 'cell comparison')}: ${counted.join(', ')}${end}`
 }
 
 const TYPE_WIDTH = 34

@@ -1,5 +1,6 @@
 import { diceOf } from '../generate/dice.js'
 import { deriveSeed } from '../generate/seed.js'
+import { TargetLost } from '../model/errors.js'
 import { type MatrixSessions, probeRow } from './matrix-row.js'
 import type { MatrixReport, MatrixRow } from './report.js'
 import { PROBED_TYPES, type ProbedType, unprobed, valuesOf } from './values/types.js'
@@ -13,18 +14,25 @@ export interface MatrixOptions {
   readonly signal?: AbortSignal
 }
 
-/** Tests every type in every way. The same seed gives the same values. Throws TargetLost. */
+/** Tests every type in every way. The same seed gives the same values. */
 export async function probeMatrix(
   sides: MatrixSessions,
   { seed, values, date, types = PROBED_TYPES, onRow, signal }: MatrixOptions,
 ): Promise<MatrixReport> {
   const rows: MatrixRow[] = []
-  for (const probed of types) {
-    if (signal?.aborted) break
-    const dice = diceOf(Number(BigInt.asIntN(32, deriveSeed(seed, probed.type.name))))
-    const row = await probeRow(probed, valuesOf(probed, values, dice), sides, signal)
-    rows.push(row)
-    onRow?.(row, rows.length, types.length)
+  let ended: string | undefined
+  try {
+    for (const probed of types) {
+      if (signal?.aborted) break
+      const dice = diceOf(Number(BigInt.asIntN(32, deriveSeed(seed, probed.type.name))))
+      const row = await probeRow(probed, valuesOf(probed, values, dice), sides, signal)
+      rows.push(row)
+      onRow?.(row, rows.length, types.length)
+    }
+  } catch (error) {
+    if (!(error instanceof TargetLost)) throw error
+    const type = types[rows.length]?.type.name
+    ended = `at ${type}, type ${rows.length + 1} of ${types.length}, ${error.message}`
   }
   const { name, version, profile } = sides.subject.target.facts
   const catalog = await sides.reference.ask(
@@ -40,5 +48,6 @@ export async function probeMatrix(
     valuesPerType: values,
     rows,
     unprobed: unprobed(known),
+    ended,
   }
 }

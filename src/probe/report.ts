@@ -42,6 +42,8 @@ export interface MatrixReport extends ProbeReportHeader {
   readonly valuesPerType: number
   readonly rows: readonly MatrixRow[]
   readonly unprobed: readonly string[]
+  /** Where the endpoint was lost: at which type, and why. The rows are those before it. */
+  readonly ended?: string
 }
 
 export type CellState = 'right' | 'lossy' | 'wrong' | 'refused' | 'not-applicable'

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { clipLine } from '../model/clip.js'
 import { TargetLost } from '../model/errors.js'
 import { isSuccess, type Outcome, type Reply } from '../model/outcome.js'
 import { type Statement, statement } from '../model/statement.js'
@@ -10,10 +11,12 @@ const TIMEOUT_MS = 10_000
 /** Before each attempt to reconnect: a cluster may be restarting a node. After the last one the endpoint is lost. */
 const RETRY_WAITS_MS = [0, 200, 1000, 3000]
 
+const STATEMENT_SHOWN_MAX = 300
+
 /** A session in a schema. If an answer costs it the connection, the next question opens another one. */
 export class ProbeSession {
-  /** Whether a connection was lost, or an answer has left it in an unknown state. */
-  isLost = false
+  /** The last statement that lost its connection, or whose answer left it in an unknown state. */
+  private lostAt: Statement | undefined
   private session: Session | undefined
 
   /** For a schema that somebody else creates and drops. */
@@ -21,6 +24,10 @@ export class ProbeSession {
     readonly target: Target,
     readonly scope: Scope,
   ) {}
+
+  get isLost(): boolean {
+    return this.lostAt !== undefined
+  }
 
   /** Creates the schema of the scope, which close() drops. Throws TargetLost. */
   static async open(target: Target, scope: Scope): Promise<ProbeSession> {
@@ -30,11 +37,11 @@ export class ProbeSession {
 
   /** Returns all outcomes of a statement. Throws TargetLost if no connection can be opened any more. */
   async reply(question: Statement | string, timeoutMs = TIMEOUT_MS): Promise<Reply> {
-    this.session ??= this.isLost ? await this.reconnect() : await this.connect()
+    this.session ??= await (this.lostAt ? this.reconnect(this.lostAt) : this.connect())
     const sent = typeof question === 'string' ? statement(question) : question
     const reply = await this.session.send(sent, { timeoutMs })
     if (!isIntact(reply)) {
-      this.isLost = true
+      this.lostAt = sent
       await this.disconnect()
     }
     return reply
@@ -69,7 +76,7 @@ export class ProbeSession {
     return this.target.open('leader', this.scope)
   }
 
-  private async reconnect(): Promise<Session> {
+  private async reconnect({ sql }: Statement): Promise<Session> {
     let last: Outcome | undefined
     for (const waitMs of RETRY_WAITS_MS) {
       await pause(waitMs)
@@ -79,7 +86,9 @@ export class ProbeSession {
       last = lastOf(reply)
       await session.close()
     }
-    throw new TargetLost(this.target.facts.name, last ? outcomeText(last) : 'no answer')
+    const reason = last ? outcomeText(last).replace(/\.$/, '') : 'no answer'
+    const before = `the last statement was ${clipLine(sql, STATEMENT_SHOWN_MAX)}`
+    throw new TargetLost(this.target.facts.name, `${reason}; ${before}`)
   }
 }
 

@@ -3,7 +3,7 @@ import type { Paint, TextColour } from '../../report/console/paint.js'
 import { card, details, section, seen, table } from '../../report/html/parts.js'
 import { type HtmlFragment, html } from '../../report/html/template.js'
 import { formatCount, plural } from '../../report/numbers.js'
-import type { ProbeDocument, ProbeFinding } from '../document.js'
+import { type ProbeDocument, type ProbeFinding, probeVerdict } from '../document.js'
 import { FEATURE_KINDS } from './feature.js'
 import {
   BEHAVIOURS,
@@ -48,7 +48,7 @@ export function contractDocument(report: ContractReport): ProbeDocument {
     ),
     lists: [],
     more: section('Every feature', card(kinds.map(({ kind, all }) => kindList(kind, all)))),
-    isRight: counts.differs + counts['refused badly'] === 0,
+    verdict: probeVerdict(counts.differs + counts['refused badly'], report.ended),
     conclusion: conclusionOf(report),
   }
 }
@@ -108,10 +108,17 @@ function findingsOf(features: readonly FeatureResult[]): readonly ProbeFinding[]
     })
 }
 
-function generalReason({ because, differsIn }: FeatureResult): string | undefined {
-  if (differsIn === 'value') return 'another value'
-  return because?.replace(/^column \S+ has another /, 'a column has another ')
+/** The reason without what concerns a single feature, so that one cause has one line and another cause is not hidden in it. */
+function generalReason({ because, differsIn, subject = '' }: FeatureResult): string | undefined {
+  if (differsIn === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
+  if (differsIn !== 'value')
+    return because?.replace(/^column \S+ has another /, 'a column has another ')
+  const [, type] = MISSPELT.exec(subject) ?? []
+  return type ? `a value of type ${type} is not in PostgreSQL's text format` : 'another value'
 }
+
+/** A cell such as `not BOOLEAN (psycopg reads False): true`. */
+const MISSPELT = /(?:\n| \| )not ([A-Z][A-Z_ ]*[A-Z])/
 
 /** An error message without what concerns a single feature: quoted names, values, calls, and its own name. */
 function generalError(error: string, name: string): string {

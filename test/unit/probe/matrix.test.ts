@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { learnProfile } from '../../../src/probe/learn.js'
 import { probeMatrix } from '../../../src/probe/matrix.js'
-import { SIGNS, wrongValues } from '../../../src/probe/matrix-document.js'
+import { matrixDocument, SIGNS, wrongValues } from '../../../src/probe/matrix-document.js'
 import { type MatrixReport, stateOf, totalsOf } from '../../../src/probe/report.js'
 import { probedTypesNamed } from '../../../src/probe/values/types.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
@@ -90,4 +90,20 @@ test('what an endpoint loses is learned as the least loss that explains it', asy
     TIME: { lossy: { as: 'milliseconds' } },
     BLOB: healthy.types.BLOB,
   })
+})
+
+test('a server that ends leaves the types before it, and the statement at which it ended', async () => {
+  const report = await onServer(new Set(['time-24-wraps']), (subject, end) => {
+    const reply = subject.reply.bind(subject)
+    subject.reply = async (question) => {
+      if (JSON.stringify(question).includes('UUID')) await end()
+      return reply(question)
+    }
+    const types = typesOf('TIME', 'UUID', 'DATE')
+    return probeMatrix({ reference: reference(), subject, profile: LAB }, { ...OPTIONS, types })
+  })
+  expect(signs(report)).toEqual({ TIME: expect.stringContaining('✗') })
+  expect(matrixDocument(report).conclusion).toMatch(
+    /Not all was asked: at UUID, type 2 of 3, subject is lost: .*; the last statement was SELECT .* AS UUID/,
+  )
 })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { contractDocument } from '../../../src/probe/contract/contract-document.js'
 import { probePage, probeText } from '../../../src/probe/document.js'
 import { matrixDocument, matrixJson } from '../../../src/probe/matrix-document.js'
 import { REPORT } from './synthetic.js'
@@ -68,4 +69,24 @@ test('as JSON: every cell with its state, and the sums', () => {
   })
   expect(read.rows[1].cells[0]).toMatchObject({ way: 'result text simple', state: 'wrong' })
   expect(read.rows[3].cells[7].state).toBe('refused')
+})
+
+test('a contract has a line for each cause: one for all wrong tags, and no wrong value among misspelt ones', () => {
+  const differences = [
+    ['tag', 'UPDATE -1'],
+    ['tag', 'UPDATE'],
+    ['value', 'v BOOLEAN\nnot BOOLEAN (psycopg reads False): true'],
+    ['value', 'i INTEGER | v BOOLEAN\n1 | not BOOLEAN (psycopg reads False): true'],
+    ['value', 'v INTEGER\n7'],
+  ] as const
+  const features = differences.map(
+    ([differsIn, subject], at) =>
+      ({ kind: 'statement', name: `${at}`, behaviour: 'differs', differsIn, subject }) as const,
+  )
+  const { findings } = contractDocument({ ...REPORT, goldeneye: 'contract report 1', features })
+  expect(findings.map(({ title, details }) => `${title}: ${details}`)).toEqual([
+    'the command tag is UPDATE: 2 features',
+    "a value of type BOOLEAN is not in PostgreSQL's text format: 2 features",
+    'another value: 1 feature',
+  ])
 })

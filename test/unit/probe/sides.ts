@@ -34,7 +34,7 @@ export function referenceLane(): () => ProbeSession {
 /** Runs something on one DuckDB behind the lab's protocol server, with or without faults. */
 export async function onServer<T>(
   mutations: Mutations,
-  run: (subject: ProbeSession) => Promise<T>,
+  run: (subject: ProbeSession, end: () => Promise<void>) => Promise<T>,
 ): Promise<T> {
   const engine = await openLocalEngine({ path: ':memory:' })
   const server = await startPgServer({ host: '127.0.0.1', port: 0, engine, mutations })
@@ -56,7 +56,7 @@ export async function onServer<T>(
   try {
     const lane = await ProbeSession.open(target, { schema: 'goldeneye_subject' })
     try {
-      return await run(lane)
+      return await run(lane, () => server.close())
     } finally {
       await lane.close()
     }

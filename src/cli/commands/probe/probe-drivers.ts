@@ -37,6 +37,6 @@ export async function probeDriversOf(flags: GivenFlags): Promise<number> {
     write('html', () => probePage(document, version()))
     write('json', () => driversJson(report))
     print(probeText(document, hasColours))
-    return document.isRight ? EXIT.agree : EXIT.findings
+    return EXIT[document.verdict]
   })
 }

@@ -37,8 +37,7 @@ export async function probeSql(flags: GivenFlags): Promise<number> {
     else if (output !== undefined) noteLine(`${output} is not written, as not all was asked`)
     if (!before || report.ended !== undefined) {
       print(probeText(document, hasColours))
-      if (!document.isRight) return EXIT.findings
-      return report.ended === undefined ? EXIT.agree : EXIT.inconclusive
+      return EXIT[document.verdict]
     }
     const all = contractChanges(before, after, report.features)
     const changes = all.filter((change) => feature === undefined || change.after !== undefined)

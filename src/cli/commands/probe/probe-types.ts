@@ -53,7 +53,7 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
     write('html', () => probePage(document, version()))
     write('json', () => matrixJson(report))
     print(probeText(document, hasColours))
-    return document.isRight ? EXIT.agree : EXIT.findings
+    return EXIT[document.verdict]
   })
 }
 
