@@ -40,6 +40,7 @@ export interface Headlined {
   readonly shows?: readonly string[]
   readonly write?: EventOf<'finding-closed'>['write']
   readonly diagnosis?: string
+  readonly status?: string
   readonly reduced?: { readonly minimal: boolean }
 }
 
@@ -52,7 +53,13 @@ export function headlineOf(finding: Headlined): string {
   const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
-  const said = [driver && `${driver} is affected`, sessionsOf(finding), finding.diagnosis, words]
+  const said = [
+    driver && `${driver} is affected`,
+    finding.status === 'flaky' && 'at times',
+    sessionsOf(finding),
+    finding.diagnosis,
+    words,
+  ]
     .filter(Boolean)
     .join(': ')
   return clip(visible(said.replaceAll(/\s+/g, ' ')), HEADLINE_LENGTH_MAX) + reachOf(finding)

@@ -452,3 +452,9 @@ test('a hang in place of an error names a statement that is no query', () => {
     'no answer comes in place of an error at COPY t FROM STDIN',
   )
 })
+
+test('a fault that comes and goes is not stated as a rule', () => {
+  expect(headline({ mismatch: 'hang' }, { text: 'SELECT 1' }, { status: 'flaky' })).toBe(
+    'at times: no answer comes at SELECT 1',
+  )
+})

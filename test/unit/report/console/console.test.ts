@@ -119,7 +119,7 @@ describe('the final summary', () => {
       "3 findings after 30 cases, 1 200 statements (83 % executed on both), 30 features, 5 inconclusive verdicts
         next: mend them, or accept them until then: npx goldeneye known add GE-00c0ffee GE-deadbeef GE-7f3a9c21 --issue URL --reason "..."
 
-      ✗ GE-00c0ffee  value mismatch · a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]> at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0
+      ✗ GE-00c0ffee  value mismatch · at times: a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]> at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0
           typed-mutations #2001  step 2 of 2, session a  flaky 3/5
           reference  duckdb 1.5.6
               v VARCHAR | d DOUBLE
@@ -220,7 +220,7 @@ describe('the live console', () => {
       [
         "✗ GE-7f3a9c21  type mismatch · sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2) at SELECT sum(c0) FROM t0  typed-mutations #1817  confirmed 5/5",
         "! target died: duckdb, killed by SIGKILL while it ran SELECT 1",
-        "✗ GE-00c0ffee  value mismatch · a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]> at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0  typed-mutations #2001  flaky 3/5",
+        "✗ GE-00c0ffee  value mismatch · at times: a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]> at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0  typed-mutations #2001  flaky 3/5",
         "✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows  typed-mutations #2100  confirmed 5/5",
       ]
     `)

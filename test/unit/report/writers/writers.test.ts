@@ -236,7 +236,7 @@ describe('Markdown', () => {
     const [finding] = summary.findings
     const text = finding ? findingMarkdown(finding, summary, 'reports/a-run') : ''
     expect(withoutBlobs(text)).toMatchInlineSnapshot(`
-      "# GE-00c0ffee: value mismatch · a wrong value: the text is \\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\> at SELECT '\\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>', -0.0
+      "# GE-00c0ffee: value mismatch · at times: a wrong value: the text is \\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\> at SELECT '\\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>', -0.0
 
       \`\`\`text
       reference  duckdb 1.5.6
