@@ -41,13 +41,16 @@ export function isFolder(name: string): boolean {
   return existsSync(name) && statSync(name).isDirectory()
 }
 
-/** From the newest run that has it: the names of runs sort by time. Throws UsageError. */
-export function caseOfFinding(id: string, reports: string): string {
+/** Its case in each run that has it, the newest first: the names of runs sort by time. */
+export function casesOfFinding(id: string, reports: string): readonly string[] {
   const runs = isFolder(reports) ? readdirSync(reports).sort().reverse() : []
-  for (const run of runs) {
-    const file = join(reports, run, 'findings', id, 'case.sql')
-    if (existsSync(file)) return file
-  }
+  return runs.map((run) => join(reports, run, 'findings', id, 'case.sql')).filter(existsSync)
+}
+
+/** From the newest run that has it. Throws UsageError. */
+export function caseOfFinding(id: string, reports: string): string {
+  const [file] = casesOfFinding(id, reports)
+  if (file !== undefined) return file
   throw new UsageError(
     `no run below ${reports} has a finding ${id}`,
     'name the folder with --out, or give the case file',

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
 import { missingSecret } from '../campaign/asks-of-endpoint.js'
 import { howToGive } from '../cases/file-secrets.js'
@@ -16,7 +16,7 @@ import type { GivenFlags } from './commands/flags.js'
 
 /** The record of the finding in `<run>/findings/GE-.../case.sql`; undefined for any other file. */
 export function findingRecord(file: string) {
-  const id = basename(dirname(file))
+  const id = basename(dirname(resolve(file)))
   const folder = join(dirname(file), '..', '..')
   const isOfRun = isFindingId(id) && basename(file) === 'case.sql'
   if (!isOfRun || !existsSync(join(folder, EVENTS_FILE))) return undefined
@@ -77,7 +77,7 @@ function withoutAbsent<T extends object>(flags: T): T {
 }
 
 function flagsOfRun(file: string): TargetFlags | undefined {
-  const finding = dirname(file)
+  const finding = dirname(resolve(file))
   const run = join(dirname(dirname(finding)), 'run.json')
   if (!isFindingId(basename(finding)) || !existsSync(run)) return undefined
   const read = manifest.safeParse(JSON.parse(readFileSync(run, 'utf8')))

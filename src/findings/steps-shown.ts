@@ -1,7 +1,9 @@
+import { printParams } from '../cases/directives.js'
 import { printDelivery } from '../cases/wire-form.js'
 import { describeOutcome } from '../judge/describe.js'
 import type { Evidence, StepRecord } from '../model/history.js'
 import type { Step } from '../model/plan.js'
+import type { Statement } from '../model/statement.js'
 
 export function stepsShown(evidence: Evidence) {
   const { plan } = evidence
@@ -10,13 +12,19 @@ export function stepsShown(evidence: Evidence) {
     session: step.session,
     ...(drivers.get(step.session) && { driver: drivers.get(step.session) }),
     text: stepText(step),
-    ...(step.kind === 'statement' &&
-      step.statement.delivery !== 'simple' && { delivery: printDelivery(step.statement) }),
-    ...(step.kind === 'statement' &&
-      step.statement.params.some(({ text }) => text === null) && { hasNull: true }),
+    ...(step.kind === 'statement' && howSent(step.statement)),
     reference: answer(evidence.reference.records[index]),
     subject: answer(evidence.subject.records[index]),
   }))
+}
+
+function howSent(sent: Statement) {
+  const { delivery, params } = sent
+  return {
+    ...(delivery !== 'simple' && { delivery: printDelivery(sent) }),
+    ...(params.length > 0 && { params: printParams(params) }),
+    ...(params.some(({ text }) => text === null) && { hasNull: true }),
+  }
 }
 
 /** The text of a step in a report. Where PostgreSQL is sent another text, it follows the first one. */

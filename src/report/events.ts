@@ -43,6 +43,8 @@ const stepSchema = z.object({
   driver: z.string().optional(),
   text: z.string(),
   delivery: z.string().optional(),
+  /** As in a case file: `BIGINT '1', VARCHAR NULL`. */
+  params: z.string().optional(),
   /** Whether one of its parameters is NULL. */
   hasNull: z.boolean().optional(),
   reference: z.string(),

@@ -11,7 +11,7 @@ import { isUnreadable } from '../values/compare/value-difference.js'
 import type { EventMismatch, EventOf, EventStep } from './events.js'
 import { withMessageNames } from './message-names.js'
 import { plural } from './numbers.js'
-import { visible } from './visible.js'
+import { oneLine, visible, withVisibleStrings } from './visible.js'
 
 const HEADLINE_LENGTH_MAX = 200
 const STATEMENT_LENGTH_MAX = 70
@@ -62,7 +62,7 @@ export function headlineOf(finding: Headlined): string {
   ]
     .filter(Boolean)
     .join(': ')
-  return clip(visible(said.replaceAll(/\s+/g, ' ')), HEADLINE_LENGTH_MAX) + reachOf(finding)
+  return clip(oneLine(said), HEADLINE_LENGTH_MAX) + reachOf(finding)
 }
 
 /** These kinds name their statement, because only some values of its type may fail. */
@@ -154,7 +154,7 @@ function shortened(ours: string, theirs: string): readonly string[] {
 }
 
 function afterStep(step: EventStep | undefined): string {
-  const text = step?.text.trim().replace(OF_SESSION, '$1')
+  const text = step && sentText(step).replace(OF_SESSION, '$1')
   // The difference follows, and must still fit.
   const sent = withDelivery(step)
   const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
@@ -238,7 +238,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (mismatch.subject.startsWith('error '))
       return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
     if (mismatch.reference.startsWith('error '))
-      return `no error comes${atStatement(finding)}, and right is ${mismatch.reference}`
+      return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(mismatch.reference)}`
     return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
   },
   'error-class': (finding) => {
@@ -440,5 +440,5 @@ function statementOf(finding: Headlined): string {
 /** A driver sends PostgreSQL's words, whatever the reference is asked in their place. */
 function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
   const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
-  return sent.trim().replace(/^;$/, '')
+  return withVisibleStrings(sent.trim().replace(/^;$/, ''))
 }

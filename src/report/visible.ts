@@ -33,6 +33,16 @@ export function visible(line: string): string {
     .join('')
 }
 
+/** A text on one line. Spaces stay as they are, because their number may be what differs. */
+export function oneLine(text: string): string {
+  return visible(text.trim().replaceAll(/\s+/g, (gap) => (/[^ ]/.test(gap) ? ' ' : gap)))
+}
+
+/** Escapes tabs and line ends inside of the strings of a statement, which `oneLine` would turn into spaces. */
+export function withVisibleStrings(sql: string): string {
+  return sql.replaceAll(/--.*|'[^']*'/g, (part) => (part.startsWith("'") ? visible(part) : part))
+}
+
 /** Like `visible`, for a text of several lines. Line feeds and indentation stay as they are. */
 export function visibleLines(text: string): readonly string[] {
   return text.split('\n').map((line) => {

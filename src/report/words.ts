@@ -6,7 +6,14 @@ import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { wordTable } from '../model/word-table.js'
 import { duckdbVersionIn } from '../targets/duckdb/version.js'
 import type { CaseTables } from './case-tables.js'
-import type { CountedReason, EventMismatch, EventOf, FactsOf, TargetFactsOfRun } from './events.js'
+import type {
+  CountedReason,
+  EventMismatch,
+  EventOf,
+  EventStep,
+  FactsOf,
+  TargetFactsOfRun,
+} from './events.js'
 import {
   elsewhereText,
   type FindingGroup,
@@ -110,6 +117,13 @@ export function placeOf(
   const { files } = started.config
   if (Array.isArray(files) && files.includes(workload)) return { file: workload, line }
   return { file: `${folder}/findings/${id}/case.sql`, line: undefined }
+}
+
+/** The values of `$1` and the others, as a comment behind their statement. */
+export function paramsText({ params }: Pick<EventStep, 'params'>): string {
+  return params === undefined
+    ? ''
+    : ` /* ${clip(visible(params), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`
 }
 
 /** Example: `step 4 of 4, session a`, as far as that is known. */

@@ -35,7 +35,11 @@ test('a finding is accepted with the other forms of its cause', TIMEOUT, async (
   const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
   expect(first.stdout).toContain(`${id} also shows as GE-`)
   const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0', '--name', 'inf']
-  expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
+  // Whoever looks at the finding first makes a newer run that has it alone.
+  expect((await goldeneye(place, ['replay', id])).code).toBe(1)
+  const added = await goldeneye(place, ['known', 'add', id, ...why])
+  expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('is accepted with it')])
+  expect(added.stdout).toContain('inf-2.case.sql')
   expect((await replay()).code).toBe(0)
 })
 

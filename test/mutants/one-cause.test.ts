@@ -10,10 +10,12 @@ import { KnownDifferences } from '../../src/findings/accepted/known-differences.
 import { differencesIn } from '../../src/findings/differences.js'
 import { findingEvents } from '../../src/findings/finding-events.js'
 import { findingOf } from '../../src/findings/investigate/finding.js'
+import { stepsShown } from '../../src/findings/steps-shown.js'
 import { lookIntoCase } from '../../src/findings/whole-case.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
 import { DIAGNOSES } from '../../src/model/diagnoses.js'
+import { paramsText } from '../../src/report/words.js'
 import { judged, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { FROM, Recorded } from '../unit/findings/recorded.js'
@@ -225,10 +227,10 @@ test('a wrong value, an error and a row that stays have one cause where a binary
     TABLE,
     binary('BIGINT', 'DELETE FROM t WHERE k = $1'),
   ].join('\n')
-  expect(await lookedInto('int8-parameter-reversed', text)).toMatchObject({
-    causes: 1,
-    diagnoses: [DIAGNOSES.binaryParameter],
-  })
+  const found = await lookedInto('int8-parameter-reversed', text)
+  expect(found).toMatchObject({ causes: 1, diagnoses: [DIAGNOSES.binaryParameter] })
+  const steps = found.record.findings.flatMap(({ trial }) => stepsShown(trial.evidence))
+  expect(steps.map(paramsText)).toContain(" /* BIGINT '1' */")
 })
 
 test('a table that is not found after the USE of another session has that cause', async () => {

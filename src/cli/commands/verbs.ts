@@ -307,7 +307,7 @@ const COLLECTIONS: Verbs = {
   },
   known: { says: 'accepted differences: accept one, list them, find those that can go' },
   'known add': {
-    says: 'accept differences: they are counted and no findings any more',
+    says: 'accept differences with their other forms: they are counted and no findings any more',
     takes: { '<case...>': 'ids of findings (GE-...), case files, or blobs (ge1:...)' },
     flags: {
       'What is said of it': '',

@@ -7,7 +7,15 @@ import { hasNoReference } from '../on-both.js'
 import { findingRemarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { voteTable } from '../tables.js'
-import { kindText, replayLines, statusText, stepText, targetText, whereText } from '../words.js'
+import {
+  kindText,
+  paramsText,
+  replayLines,
+  statusText,
+  stepText,
+  targetText,
+  whereText,
+} from '../words.js'
 import { bothAnswers, codeBlock, command, details, list, seen, seenLines, table } from './parts.js'
 import { type Html, html } from './template.js'
 
@@ -73,7 +81,7 @@ function stepRow(
   step: EventStep,
   { isCulprit, isAlone }: { readonly isCulprit: boolean; readonly isAlone: boolean },
 ): Html {
-  const text = seenLines(clip(step.text, STATEMENT_LENGTH_MAX))
+  const text = seenLines(clip(step.text, STATEMENT_LENGTH_MAX) + paramsText(step))
   const [kind, glyph] = isCulprit ? ['culprit', '▶'] : ['step', ' ']
   return html`<tr class="${kind}"><td>${glyph} ${seen(step.session)}</td>
 <td class="sql">${text}</td>${!isAlone && html`<td class="answer">${seen(step.reference)}</td>`}

@@ -458,3 +458,9 @@ test('a fault that comes and goes is not stated as a rule', () => {
     'at times: no answer comes at SELECT 1',
   )
 })
+
+test('a tab in a string is not shown as a space, and a line end between words is', () => {
+  expect(headline({ mismatch: 'hang' }, { text: "SELECT\n  'a\tb  c'" })).toBe(
+    "no answer comes at SELECT 'a\\tb  c'",
+  )
+})

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
 import { caseName, loadCase } from '../../../cases/import/load.js'
 import { readConditions } from '../../../cases/known-conditions.js'
@@ -16,7 +16,9 @@ import { slugged, slugOf } from '../../../findings/identity/case-name.js'
 import { UsageError } from '../../../model/errors.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
 import { acceptedWith } from '../../../report/findings.js'
+import { titleOf } from '../../../report/words.js'
 import { agreementText } from '../../../targets/absent.js'
+import { casesOfFinding } from '../../case-files.js'
 import { EXIT } from '../../exit.js'
 import { confirmedMismatch, findingRecord, oneFile } from '../../one-case.js'
 import { noteLine, printLine } from '../../output/lines.js'
@@ -35,16 +37,40 @@ export async function knownAddAll(words: readonly string[], flags: GivenFlags): 
   for (const file of files) confirmedMismatch(file)
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await knownAdd(word, flags))
-  for (const file of files.flatMap(otherFormsOf).filter((one) => !files.includes(one)))
-    exitCode = Math.max(exitCode, await knownAdd(file, { ...flags, name: undefined }))
+  const named = new Set(files.map((file) => findingRecord(file)?.finding.id))
+  for (const [at, form] of files.flatMap(otherFormsOf).entries()) {
+    if (named.has(form.id)) continue
+    noteLine(form.text)
+    const name = flags.name && `${flags.name}-${at + 2}`
+    if (form.file) exitCode = Math.max(exitCode, await knownAdd(form.file, { ...flags, name }))
+  }
   return exitCode
 }
 
-/** The cases that the run of a finding has counted with it. Without them, the next run would report one of them in its place. */
-function otherFormsOf(file: string): readonly string[] {
-  const record = findingRecord(file)
-  const others = record ? acceptedWith(record.finding, record.run.findings) : []
-  return others.map(({ id }) => join(file, '..', '..', id, 'case.sql')).filter(existsSync)
+/**
+ * What the run of a finding has counted with it, and the files of those that are accepted with it. Without them, the next run would
+ * report one of them in its place.
+ */
+function otherFormsOf(named: string): readonly { id: string; text: string; file?: string }[] {
+  const id = findingRecord(named)?.finding.id
+  if (id === undefined) return []
+  // A replay of the smallest case shows no other forms. The run before it does.
+  const file = [named, ...casesOfFinding(id, resolve(named, '../../../..'))].find(
+    (one) => findingRecord(one)?.finding.workload.includes(id) === false,
+  )
+  const record = findingRecord(file ?? named)
+  if (!file || !record) return []
+  const { finding, run } = record
+  const accepted = acceptedWith(finding, run.findings)
+  return run.findings
+    .filter(({ cause, status }) => cause === finding.id && status !== 'unconfirmed')
+    .map((one) => {
+      const own = join(file, '..', '..', one.id, 'case.sql')
+      const isAccepted = accepted.includes(one) && existsSync(own)
+      const what = isAccepted ? 'is accepted with it' : 'is not accepted unless you name it'
+      const text = `${finding.id} also shows as ${one.id}, which ${what}: ${titleOf(one)}`
+      return { id: one.id, text, ...(isAccepted && { file: own }) }
+    })
 }
 
 /** `goldeneye known add`: accepts a difference as its run recorded it. A case without a run is run first. */
@@ -142,6 +168,6 @@ async function observe(
     const known = all[0]?.known
     return known
       ? `all that differs is known already: ${known.file}`
-      : `${agreementText(reference.facts)}, so there is no difference to accept`
+      : `${agreementText(reference.facts)} with --subject ${subject.facts.name}, so there is no difference to accept`
   })
 }
