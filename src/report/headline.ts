@@ -204,8 +204,9 @@ const WORDS: Readonly<Record<string, Words>> = {
     const needs = sighting?.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
     const sent = `${right} is sent as ${text || 'an empty text'}${needs}`
     // If no literal shows it, the engine has computed the text: 1 // 2 gives 0.5.
-    if (finding.reduced?.minimal && sighting?.uses?.length && !isOfOneValue(sighting) && !reads)
-      return `a wrong value of type ${types}: ${sent}`
+    const computed = finding.reduced?.minimal && sighting?.uses?.length && !isOfOneValue(sighting)
+    // An ENUM has no format: a text that is none of its labels is another value.
+    if ((computed || type === 'ENUM') && !reads) return `a wrong value of type ${types}: ${sent}`
     // Only where a client was seen to misread such a text is that claimed.
     return reads === undefined || reads.startsWith(' (oid ')
       ? `a value of type ${types} is not in PostgreSQL's text format: ${sent}`

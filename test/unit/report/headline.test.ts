@@ -118,6 +118,14 @@ test('a text that no client is known to misread is only called unusual', () => {
   )
 })
 
+test('a text that is no label of its ENUM is a wrong value, not one in another format', () => {
+  const summary = "(ok) became (not ENUM('ok'): OK)"
+  const sighting = { types: ["ENUM('ok')"], shows: 'ENUM: a value became no value' }
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
+    'a wrong value of type ENUM: ok is sent as OK',
+  )
+})
+
 test('a wrong value stands before its statement, which may be cut', () => {
   const sighting = { skeleton: 'SELECT a', types: [], shows: 'INTEGER: another number' }
   const mismatch = { mismatch: 'value', summary: '(1) became (2)' }
