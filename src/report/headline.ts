@@ -48,7 +48,7 @@ export interface Headlined {
 export function headlineOf(finding: Headlined): string {
   const { mismatch, oracle = '' } = finding
   const stale = staleCause(finding.diagnosis)
-  if (stale) return `${stale}; a small question of goldeneye shows it in place of the case`
+  if (stale) return `${stale}; a short case written for this fault shows it`
   const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
   const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
@@ -208,9 +208,10 @@ const WORDS: Readonly<Record<string, Words>> = {
     // An ENUM has no format: a text that is none of its labels is another value.
     if ((computed || type === 'ENUM') && !reads) return `a wrong value of type ${types}: ${sent}`
     // Only where a client was seen to misread such a text is that claimed.
-    return reads === undefined || reads.startsWith(' (oid ')
-      ? `a value of type ${types} is not in PostgreSQL's text format: ${sent}`
-      : `clients misread values of type ${types}: ${sent}${reads}`
+    if (reads === undefined || reads.startsWith(' (oid '))
+      return `a value of type ${types} is not in PostgreSQL's text format: ${sent}`
+    const said = text === right ? `${text} is not PostgreSQL's spelling${needs}` : sent
+    return `clients misread values of type ${types}: ${said}${reads}`
   },
   'row-count': (finding) =>
     `the number of rows is wrong${during(finding)}: ${withCounts(finding.mismatch.summary)}`,

@@ -25,7 +25,11 @@ test('a text that clients misread is shown beside its value', () => {
     shows: 'BOOLEAN: misread by clients',
   }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    'clients misread values of type BOOLEAN: true is sent as true (psycopg reads False)',
+    "clients misread values of type BOOLEAN: true is not PostgreSQL's spelling (psycopg reads False)",
+  )
+  const other = { mismatch: 'value', summary: summary.replace(': true)', ': yes)') }
+  expect(headline(other, {}, { sighting })).toBe(
+    'clients misread values of type BOOLEAN: true is sent as yes (psycopg reads False)',
   )
 })
 
