@@ -322,9 +322,9 @@ test('placeholders and texts that the grammar does not take survive', async () =
   expect(sqls(result.case.plan)).toMatchInlineSnapshot(`
     [
       "CREATE SCHEMA \${schema:extra}",
-      "CREATE TABLE \${schema:extra} (c INTEGER)",
+      "CREATE TABLE \${schema:extra}.t (c INTEGER)",
       "COMMENT",
-      "SELECT 0 \${schema:extra}",
+      "SELECT 0 FROM \${schema:extra}.t",
     ]
   `)
 })
