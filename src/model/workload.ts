@@ -23,6 +23,8 @@ export interface WorkloadContext {
   readonly ducklake?: DuckLakeVersion
   /** What this program may do to the nodes of the subject. */
   readonly nodeActions?: ReadonlySet<NodeAction>
+  /** To how many nodes. */
+  readonly nodeCount?: number
   /** The names of the faults that the user has asked for; undefined for all. */
   readonly faults?: readonly string[]
   /** How much a guidance file wants a statement, from 0 to 1, so that a workload can draw another one. */

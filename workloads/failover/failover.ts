@@ -14,6 +14,14 @@ const WRITERS: readonly (readonly [Workload, WritesBetween])[] = [
   [ducklakeWriters, { before: 6, between: 3 }],
 ]
 
+/** The other schedules choose a follower, or wait for one to take over. */
+const FOR_ONE_NODE: readonly string[] = [
+  'kill-all',
+  'rolling-restart',
+  'rolling-upgrade',
+  'cut-connections',
+] satisfies (keyof typeof SCHEDULES)[]
+
 /** The clients of other workloads, while nodes or connections fail. */
 export const failover = defineWorkload({
   name: 'failover',
@@ -23,7 +31,7 @@ export const failover = defineWorkload({
   programs: [faults],
   isShownOnce: true,
   plan: (context) => {
-    const { faults: asked, nodeActions } = context
+    const { faults: asked, nodeActions, nodeCount } = context
     const able = Object.entries<FaultSchedule>(SCHEDULES)
       .filter(([, { needs }]) => needs.every((action) => nodeActions?.has(action)))
       .map(([name]) => name)
@@ -33,8 +41,9 @@ export const failover = defineWorkload({
         `the fault "${odd}" is not possible here`,
         `possible are ${able.join(', ')}; docs/failover.md says how to make others possible`,
       )
+    const fitting = able.filter((name) => nodeCount !== 1 || FOR_ONE_NODE.includes(name))
     return fc
-      .tuple(fc.constantFrom(...(asked ?? able)), fc.constantFrom(...WRITERS))
+      .tuple(fc.constantFrom(...(asked ?? fitting)), fc.constantFrom(...WRITERS))
       .chain(([schedule, [workload, writes]]) =>
         workload.plan(context).map((plan) => withFaults(plan, { schedule, ...writes })),
       )

@@ -62,6 +62,10 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
     faults: search.faults,
     nodeActions:
       specs.subject.kind === 'lab' ? LAB_ACTIONS : specs.faults && actionsOf(specs.faults),
+    nodeCount:
+      specs.subject.kind === 'lab'
+        ? specs.subject.nodes
+        : specs.faults && Object.keys(specs.faults.nodes).length,
     wanted: guidance && weighing(guidance),
   }
   // Without --cases, one of each workload: the number in the config file is for a run, and too many to read.

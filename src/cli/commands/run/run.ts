@@ -193,6 +193,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
         ducklake: search.ducklake,
         faults: search.faults,
         nodeActions: sides.subject.control?.actions,
+        nodeCount: sides.subject.control?.nodes.length,
         wanted: guidance && weighing(guidance),
       },
       budget: search,
