@@ -14,14 +14,6 @@ const WRITERS: readonly (readonly [Workload, WritesBetween])[] = [
   [ducklakeWriters, { before: 6, between: 3 }],
 ]
 
-/** The other schedules choose a follower, or wait for one to take over. */
-const FOR_ONE_NODE: readonly string[] = [
-  'kill-all',
-  'rolling-restart',
-  'rolling-upgrade',
-  'cut-connections',
-] satisfies (keyof typeof SCHEDULES)[]
-
 /** The clients of other workloads, while nodes or connections fail. */
 export const failover = defineWorkload({
   name: 'failover',
@@ -32,16 +24,20 @@ export const failover = defineWorkload({
   isShownOnce: true,
   plan: (context) => {
     const { faults: asked, nodeActions, nodeCount } = context
-    const able = Object.entries<FaultSchedule>(SCHEDULES)
-      .filter(([, { needs }]) => needs.every((action) => nodeActions?.has(action)))
-      .map(([name]) => name)
+    const possible = Object.entries<FaultSchedule>(SCHEDULES).filter(([, { needs }]) =>
+      needs.every((action) => nodeActions?.has(action)),
+    )
+    const able = possible.map(([name]) => name)
     const odd = asked?.find((name) => !able.includes(name))
     if (odd !== undefined)
       throw new UsageError(
         `the fault "${odd}" is not possible here`,
         `possible are ${able.join(', ')}; docs/failover.md says how to make others possible`,
       )
-    const fitting = able.filter((name) => nodeCount !== 1 || FOR_ONE_NODE.includes(name))
+    // A user may ask for more: the only node under our control may be one of many.
+    const fitting = possible.flatMap(([name, { needsFollower }]) =>
+      needsFollower && nodeCount === 1 ? [] : name,
+    )
     return fc
       .tuple(fc.constantFrom(...(asked ?? fitting)), fc.constantFrom(...WRITERS))
       .chain(([schedule, [workload, writes]]) =>

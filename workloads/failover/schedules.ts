@@ -5,6 +5,8 @@ import { type ClientRoutine, isDone, wait } from '../attach-storm/at-once/talk.j
 export interface FaultSchedule {
   /** What must be possible with the nodes. */
   readonly needs: readonly NodeAction[]
+  /** Whether it chooses a follower, or waits for one to take over. */
+  readonly needsFollower?: boolean
   readonly run: (writes: WritesBetween) => ClientRoutine<void>
 }
 
@@ -30,9 +32,10 @@ export const SCHEDULES = {
   'kill-follower': onSome('kill', followers(1)),
   'pause-follower': onSome('pause', followers(1)),
   'kill-majority': onSome('kill', (nodes) => nodes.slice(0, Math.floor(nodes.length / 2) + 1)),
-  'kill-all': onSome('kill', (nodes) => nodes),
+  'kill-all': { ...onSome('kill', (nodes) => nodes), needsFollower: false },
   'replication-stops': {
     needs: ['stop-replication', 'kill'],
+    needsFollower: true,
     run: function* ({ before, between }) {
       yield* written(before)
       for (const { name } of followers()(yield* nodesNow())) yield* act('stop-replication', name)
@@ -80,6 +83,7 @@ export const SCHEDULES = {
 function onLeader(fault: FaultAction): FaultSchedule {
   return {
     needs: [fault],
+    needsFollower: true,
     run: function* ({ before, between }) {
       yield* written(before)
       yield* leaderFails(fault, between)
@@ -96,6 +100,7 @@ function followers(most?: number): Choose {
 function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
   return {
     needs: [fault],
+    needsFollower: true,
     run: function* ({ before, between }) {
       yield* written(before)
       const nodes = yield* nodesNow()
@@ -111,6 +116,7 @@ function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
 function rebuilding(choose: Choose): FaultSchedule {
   return {
     needs: ['kill', 'wipe'],
+    needsFollower: true,
     run: function* ({ before, between }) {
       yield* written(before)
       for (const { name } of choose(yield* nodesNow())) {
