@@ -39,3 +39,8 @@ export function causeOf(diagnosis = ''): string | undefined {
 export function staleCause(diagnosis: string | undefined): string | undefined {
   return Object.values(STALE).find((one) => one === diagnosis)
 }
+
+/** Values of `fault` in a sighting that have words of their own. */
+export const RAW_BYTES = 'raw bytes as text'
+export const UNQUOTED = 'elements without quotes'
+export const GOES_ON = 'answers after an error'

@@ -1,5 +1,5 @@
 import { isCounted } from './findings.js'
-import { headlineOf } from './headline.js'
+import { headlineOf } from './headline/headline.js'
 import type { RunSummary } from './summary.js'
 import { graverTexts, kindText, placeOf } from './words.js'
 import { answerLines, statementsOf } from './writers/finding-text.js'

@@ -21,7 +21,7 @@ import {
   isCounted,
   type Occurrence,
 } from './findings.js'
-import { type Headlined, headlineOf } from './headline.js'
+import { type Headlined, headlineOf } from './headline/headline.js'
 import { formatCount, formatDuration, plural } from './numbers.js'
 import type { RunSummary } from './summary.js'
 import { visible } from './visible.js'

@@ -1,7 +1,7 @@
 import { clip } from '../../model/clip.js'
 import type { EventStep } from '../events.js'
 import { type FindingSummary, isCounted } from '../findings.js'
-import { headlineOf } from '../headline.js'
+import { headlineOf } from '../headline/headline.js'
 import { plural } from '../numbers.js'
 import { hasNoReference } from '../on-both.js'
 import { findingRemarks } from '../remarks.js'

@@ -1,12 +1,7 @@
 import { expect, test } from 'vitest'
+import { GOES_ON, RAW_BYTES, UNQUOTED } from '../../../src/model/diagnoses.js'
 import { lateAnswer } from '../../../src/model/outcome.js'
-import {
-  GOES_ON,
-  type Headlined,
-  headlineOf,
-  RAW_BYTES,
-  UNQUOTED,
-} from '../../../src/report/headline.js'
+import { type Headlined, headlineOf } from '../../../src/report/headline/headline.js'
 
 function headline(mismatch: Partial<Headlined['mismatch']>, step: object, more: object = {}) {
   const sides = { reference: '', subject: '' }
@@ -119,6 +114,15 @@ test('a text that no client is known to misread is only called unusual', () => {
   const sighting = { types: ['DECIMAL(4,2)'], shows: 'DECIMAL: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
     "a value of type DECIMAL is not in PostgreSQL's text format: 0.00 is sent as 0E-2",
+  )
+})
+
+test('binary bytes that do not fit the described type are not blamed on the text format', () => {
+  const summary =
+    '([1]) became (not INTEGER[] (oid 25): bytes 000000010000000000000017000000010000)'
+  const sighting = { types: ['INTEGER[]'], shows: 'INTEGER in LIST: a value became no value' }
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
+    'a value of type INTEGER[] is described as text, and is not in the binary format of that type: [1] is sent as bytes 000000010000000000000017000000010000',
   )
 })
 

@@ -1,0 +1,253 @@
+import { aroundChange, clip } from '../../model/clip.js'
+import { GOES_ON, staleCause } from '../../model/diagnoses.js'
+import { UNFINISHED } from '../../model/outcome.js'
+import { OUTAGE_ORACLE } from '../../model/verdict.js'
+import { splitStatements } from '../../sql/split.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import type { EventMismatch, EventOf, EventStep } from '../events.js'
+import { withMessageNames } from '../message-names.js'
+import { plural } from '../numbers.js'
+import { oneLine } from '../visible.js'
+import {
+  afterStep,
+  atStatement,
+  during,
+  STATEMENT_LENGTH_MAX,
+  statementOf,
+  stepOf,
+  withDelivery,
+} from './statement-words.js'
+import { listed, pgNameOf, reachOf, wrongValueText } from './value-words.js'
+
+const HEADLINE_LENGTH_MAX = 200
+const CHANGED_LENGTH_MAX = 30
+
+/** These judge a promise and compare no answers, so their summary says what a client suffers. */
+const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
+
+/** What a headline is made from: the mismatch of the smallest case, its steps, and the other ways in which it showed. */
+export interface Headlined {
+  readonly oracle?: string
+  readonly mismatch: EventMismatch
+  readonly steps?: readonly EventStep[]
+  /** The text of the statement, where nothing else is known of the case. */
+  readonly statement?: string
+  readonly sighting?: EventOf<'finding-closed'>['sighting']
+  /** `DATE became oid 25`, `INSERT n n became UPDATE n`. */
+  readonly shows?: readonly string[]
+  readonly write?: EventOf<'finding-closed'>['write']
+  readonly diagnosis?: string
+  readonly status?: string
+  readonly reduced?: { readonly minimal: boolean }
+}
+
+/** One sentence, on one line: what a client sees, and so what is to be mended. */
+export function headlineOf(finding: Headlined): string {
+  const { mismatch, oracle = '' } = finding
+  const stale = staleCause(finding.diagnosis)
+  if (stale) return `${stale}; a short case written for this fault shows it`
+  const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
+  const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
+  const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
+  const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
+  const said = [
+    driver && `${driver} is affected`,
+    finding.status === 'flaky' && 'at times',
+    sessionsOf(finding),
+    finding.diagnosis,
+    words,
+  ]
+    .filter(Boolean)
+    .join(': ')
+  return clip(oneLine(said), HEADLINE_LENGTH_MAX) + reachOf(finding)
+}
+
+const ROW_COUNTS = /^the reference has (\S+) rows?, the subject (\S+)$/
+
+/** `0 rows in place of 1`, without the words for the two sides. */
+function withCounts(summary: string): string {
+  return summary.replace(
+    ROW_COUNTS,
+    (_, right, said) => `${said} row${said === '1' ? '' : 's'} in place of ${right}`,
+  )
+}
+
+/** The server's own words, without the class that goldeneye has given them. */
+function messageOf(error: string): string {
+  return error.replace(/^error (?:[^:]*: )?/, '')
+}
+
+/** A smallest case has a second session only if the fault needs it, and the last statement alone would mislead. */
+function sessionsOf({ steps = [], reduced }: Headlined): string | undefined {
+  const { size } = new Set(steps.map(({ session }) => session))
+  return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
+}
+
+/** Names the write in place of the statement with the mismatch, where that only reads the wrong rows. */
+function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefined {
+  if (!write || write.stepIndex === mismatch.stepIndex) return undefined
+  const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
+  const table = shortName(write.table)
+  const step = steps[write.stepIndex]
+  const after = afterStep(step && { ...step, text: fromFirstOn(table, step.text) })
+  if (write.summary.startsWith('the table '))
+    return `${write.summary.replace('table', () => `table ${table}`)}${where}${after}`
+  return `wrong rows are left in ${table}${where}${after}: ${withCounts(write.summary)}`
+}
+
+/** Only the beginning of a batch fits into a headline, so the statements before the first write to this table are left out. */
+function fromFirstOn(table: string, batch: string): string {
+  const name = table.slice(table.lastIndexOf('.') + 1)
+  const all = splitStatements(batch)
+  const onIt = all.filter(({ text }) => text.split(/\W+/).includes(name))
+  const first =
+    onIt.find(({ text }) => /^(?:INSERT|UPDATE|DELETE|MERGE)/.test(statementKind(text))) ?? onIt[0]
+  return first && first !== all[0] ? `…; ${batch.slice(first.start)}` : batch
+}
+
+/** `rows:${schema}.t differs between reference and 127.0.0.1:5432` */
+const END_STATE = /^([a-z ]+):(.*) differs between (\S+) and (\S+)$/s
+
+function endState({ mismatch, steps = [], reduced }: Headlined): string | undefined {
+  const [, kind, name, left, right] = END_STATE.exec(mismatch.summary) ?? []
+  if (kind === undefined || name === undefined) return undefined
+  const line = `${kind}:${name}: `
+  const [ours = '', theirs = ''] = [mismatch.reference, mismatch.subject].map((text) => {
+    const said = text.split('\n').find((one) => one.startsWith(line))
+    // The digest behind the number of rows tells a reader nothing.
+    return said?.slice(line.length).replace(/^(\d+) rows .*/, (_, n) => plural(Number(n), 'row'))
+  })
+  const what = `the ${kind} ${/s$/.test(kind) ? 'of ' : ''}${shortName(name)}`
+  // Only in a smallest case is the last step known to matter.
+  const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
+  const isNodes = mismatch.mismatch === 'nodes'
+  const how =
+    ours === theirs
+      ? 'other values'
+      : shortened(ours || 'present', theirs || 'present').join(isNodes ? ' and ' : ' became ')
+  return isNodes
+    ? `${left} and ${right} differ in ${what}${after}: ${how}`
+    : `the subject ends with a difference in ${what}${after}: ${how}`
+}
+
+/** Long texts are shown from shortly before the place at which they differ. */
+function shortened(ours: string, theirs: string): readonly string[] {
+  if (Math.max(ours.length, theirs.length) <= CHANGED_LENGTH_MAX) return [ours, theirs]
+  const { left, right } = aroundChange(ours, theirs, CHANGED_LENGTH_MAX)
+  return [left, right]
+}
+
+/** Nearly every object of a case is in its own schema. Other schemas and databases have the name that their case gave them. */
+function shortName(name: string): string {
+  return name.replace('${schema}.', '').replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1')
+}
+
+type Words = (finding: Headlined) => string | undefined
+
+const WORDS: Readonly<Record<string, Words>> = {
+  value: wrongValueText,
+  'row-count': (finding) =>
+    `the number of rows is wrong${during(finding)}: ${withCounts(finding.mismatch.summary)}`,
+  'affected-rows': (finding) =>
+    `the number of changed rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
+  order: (finding) => `the rows come in the wrong order${during(finding)}`,
+  'column-names': (finding) => {
+    const { summary, reference, subject } = finding.mismatch
+    const how = summary.startsWith('column ')
+      ? shortened(reference, subject).join(' became ')
+      : summary
+    return `a column has the wrong name${atStatement(finding)}: ${how}`
+  },
+  crash: (finding) => {
+    const { summary, subject } = finding.mismatch
+    if (summary.startsWith('no session ')) return `no session can be opened: ${subject}`
+    // The connection may be there still, and the database behind it not.
+    if (subject.includes('(crash)')) return `${summary}: ${statementOf(finding) || 'a statement'}`
+    const [, error] = /^(error .*); unknown /.exec(stepOf(finding)?.subject ?? '') ?? []
+    return `the connection is closed${during(finding)}${error ? `, after the error: ${messageOf(error)}` : ''}`
+  },
+  hang: (finding) =>
+    `${finding.mismatch.subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`,
+  outcome: (finding) => {
+    const { mismatch } = finding
+    if (mismatch.subject.startsWith('error '))
+      return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
+    if (mismatch.reference.startsWith('error '))
+      return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(mismatch.reference)}`
+    return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
+  },
+  'error-class': (finding) => {
+    const { summary, subject } = finding.mismatch
+    const [, right] = /^(\S+) became (?:\S+(?: or \S+)*$|an internal error)/.exec(summary) ?? []
+    if (right === undefined) return undefined
+    return `an error of class ${right} is due${atStatement(finding)}, and another comes: ${subject.replace(/^error /, '')}`
+  },
+  status: (finding) => {
+    const hasFailed = stepOf(finding)?.subject.startsWith('error ')
+    const how = finding.mismatch.summary.replace('the transaction is', 'it is')
+    return `the wrong transaction status is reported${hasFailed ? ' after an error' : ''}${atStatement(finding)}: ${how}`
+  },
+  tag: (finding) => {
+    const [said = '', kinds] = changesOf(finding)
+    if (said === '') return undefined
+    if (
+      kinds.every((one) => one.startsWith('ROLLBACK')) &&
+      statementKind(statementOf(finding)) === 'COMMIT'
+    )
+      return `the command tag is ${said} where a transaction has failed, and clients take it for committed`
+    // One kind of statement may have the wrong tag only with certain words in it.
+    const only = kinds.length === 1 && clip(statementOf(finding), STATEMENT_LENGTH_MAX)
+    return `the command tag is ${said} after ${only || listed(kinds.map(withoutNumbers))}`
+  },
+  type: (finding) => {
+    const [said = '', types] = changesOf(finding)
+    if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
+    if (finding.mismatch.summary.endsWith('lost its precision'))
+      return `columns of type ${listed(types)} are described without their precision${withDelivery(stepOf(finding))}`
+    // The smallest case needs the function, so other columns of that type are right.
+    if (finding.sighting?.uses?.length)
+      return `a column of type ${listed(types)} is described as ${said}${atStatement(finding)}`
+    return `columns of type ${listed(types)} are described as ${said}`
+  },
+  protocol: (finding) => {
+    const { summary, subject } = finding.mismatch
+    // A format may be wrong for one type or one delivery only.
+    if (subject === 'text' || subject === 'binary') return `${summary}${atStatement(finding)}`
+    if (finding.sighting?.fault === GOES_ON)
+      return `the endpoint goes on answering after an error, where only ReadyForQuery is due, and drivers lose track${atStatement(finding)}`
+    // A message that can be read may still say something wrong.
+    if (!subject.includes('bytes ')) return undefined
+    const kind = statementKind(statementOf(finding))
+    if (kind === 'COPY' && summary.includes("type 'Z'"))
+      return 'COPY FROM STDIN loads nothing: the endpoint ends the command before a client can send its rows'
+    if (summary.includes('COPY TO STDOUT that has not begun'))
+      return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
+    const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
+    if (summary.includes("type 'Z' has no place") && before?.delivery?.includes('fetch='))
+      return `a ReadyForQuery comes in place of the next answer${afterStep(before)}`
+    const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
+    if (summary.includes('no message has the type'))
+      return `a message has a wrong length, or stray bytes follow it, in the answer to ${asked}`
+    const due = /; \w+ is not answered$/.exec(subject) ?? ''
+    return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}${due}`
+  },
+  state: endState,
+  nodes: endState,
+}
+
+/** What the subject says always, and what would have been right each time. */
+function changesOf({ sighting, shows = [] }: Headlined): readonly [string, readonly string[]] {
+  const pairs = [sighting?.shows ?? '', ...shows].map((one) => one.split(' became '))
+  if (pairs[0]?.[1] === undefined) return ['', []]
+  const names = pairs.flatMap(([, said]) => pgNameOf(said) ?? [])
+  const name = [...new Set(names)].join(' or ') || withoutNumbers(pairs[0][1])
+  // A cause may also show as differences of other kinds.
+  const wordOf = (said = '') => said.split(' ', 1)[0]
+  const alike = pairs.filter(([, said]) => wordOf(said) === wordOf(pairs[0]?.[1]))
+  return [name, [...new Set(alike.map(([right = '']) => right))]]
+}
+
+/** `INSERT n n` is `INSERT`. */
+function withoutNumbers(tag: string): string {
+  return tag.replaceAll(/ n\b/g, '')
+}

@@ -1,0 +1,114 @@
+import { clip } from '../../model/clip.js'
+import { wordTable } from '../../model/word-table.js'
+import { splitStatements } from '../../sql/split.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import type { EventStep } from '../events.js'
+import { withVisibleStrings } from '../visible.js'
+import type { Headlined } from './headline.js'
+
+export const STATEMENT_LENGTH_MAX = 70
+
+/** Where it happens, with a space before it; empty where nothing is known of the case. */
+export function during(finding: Headlined): string {
+  const { reference } = finding.mismatch
+  // An answer that goldeneye could not read from the reference is no error.
+  const isError = /^error (?!not-sent)/.test(reference)
+  // A query stands for any statement that fails.
+  const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
+  if (isError)
+    return ` in place of an error${isAny ? withDelivery(stepOf(finding)) : atStatement(finding)}`
+  return atStatement(finding)
+}
+
+/** The words of a `-- @delivery` line, as the documentation of PostgreSQL has them. */
+const DELIVERY_WORDS = wordTable({
+  simple: '',
+  extended: ' in the extended protocol',
+  prepared: ' as a prepared statement',
+  pipeline: ' in a pipeline',
+  copy: ' through COPY TO STDOUT',
+  'results=binary': 'binary results',
+  'params=binary': 'binary parameters',
+  'sync=each': 'a Sync after each statement',
+  abandon: 'a portal that stays open',
+  describe: 'Describe and no Execute',
+})
+
+export function withDelivery(step: EventStep | undefined): string {
+  const [kind = 'simple', ...options] = step?.delivery?.split(' ') ?? []
+  const inWords = (option: string) =>
+    DELIVERY_WORDS[option] ??
+    option.replace(/^fetch=/, 'a row limit of ').replace(/^cancel=.*/, 'a cancel request')
+  const all = [...options.map(inWords), ...(step?.hasNull ? ['a NULL parameter'] : [])]
+  return `${DELIVERY_WORDS[kind] ?? ''}${all.length > 0 ? ` with ${all.join(' and ')}` : ''}`
+}
+
+/** At the end of a headline, a smallest statement may fill all that is left. */
+export function atStatement(finding: Headlined, isAtEnd = false): string {
+  const text = statementOf(finding)
+  // A query that only reads a table shows what has happened before it.
+  const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
+  // So does an error whose smallest case needs a transaction or a setting.
+  const isLater =
+    ['outcome', 'error-class'].includes(finding.mismatch.mismatch) &&
+    finding.reduced?.minimal &&
+    finding.steps?.some((step) => /^(?:BEGIN|SET)\b/.test(statementKind(step.text)))
+  const before = (isPlain || isLater) && historyOf(finding)
+  const after = before && before !== text ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
+  const { length } = finding.reduced?.minimal ? splitStatements(text) : []
+  const count =
+    length > 1 && !stepOf(finding)?.delivery?.startsWith('pipeline')
+      ? `${length} statements in one text: `
+      : ''
+  const again = isRepeated(finding) ? 'a repeated ' : ''
+  const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
+  const rest = withDelivery(stepOf(finding)) + after
+  const isWhole = isAtEnd && !rest && finding.reduced?.minimal
+  return shown ? ` at ${isWhole ? shown : clip(shown, STATEMENT_LENGTH_MAX)}${rest}` : ''
+}
+
+/** Whether a smallest case needs its statement twice in the same way, as a stale plan or a cache does. */
+function isRepeated({ steps = [], mismatch: { stepIndex = 0 }, reduced }: Headlined): boolean {
+  const { text, delivery, session } = steps[stepIndex] ?? {}
+  const isSame = (one: EventStep) =>
+    one.text === text && one.delivery === delivery && one.session === session
+  return reduced?.minimal === true && steps.slice(0, stepIndex).some(isSame)
+}
+
+const OF_SESSION = /^-- (\w+ session \S+)$/
+
+/** The statement before the mismatch. Where that is the opening of a session, the kinds of all steps but those that create. */
+function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
+  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(sentText)
+  const last = before.at(-1)
+  if (steps[before.length - 1]?.reference.startsWith('error '))
+    return `a failed ${statementKind(last ?? '')}`
+  if (last === undefined || statementKind(last) === 'SELECT') return undefined
+  if (!OF_SESSION.test(last)) return last
+  const kinds = before.map((text) => OF_SESSION.exec(text)?.[1] ?? statementKind(text))
+  return kinds.filter((kind) => !kind.startsWith('CREATE')).join(', ')
+}
+
+export function stepOf({ mismatch, steps = [] }: Headlined): EventStep | undefined {
+  return steps[mismatch.stepIndex ?? steps.length - 1]
+}
+
+/** Empty where it is not known. */
+export function statementOf(finding: Headlined): string {
+  return sentText(stepOf(finding) ?? { text: finding.statement ?? '' })
+}
+
+/** A driver sends PostgreSQL's words, whatever the reference is asked in their place. */
+function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
+  const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
+  return withVisibleStrings(sent.trim().replace(/^;$/, ''))
+}
+
+export function afterStep(step: EventStep | undefined): string {
+  const text = step && sentText(step).replace(OF_SESSION, '$1')
+  // The difference follows, and must still fit.
+  const sent = withDelivery(step)
+  const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
+  const failed = step?.reference?.startsWith('error ') ? 'a failed ' : ''
+  return text ? ` after ${failed}${clip(text, room)}${sent}` : ''
+}
