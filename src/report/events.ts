@@ -77,7 +77,7 @@ const runStarted = z.object({
     cases: count.optional(),
     maxFindings: count.optional(),
   }),
-  /** The flags that make a replay use the same targets (`--subject`, `lab:mutant=x`), without secrets. */
+  /** The flags that make a replay use the same targets and time limit (`--subject`, `lab:mutant=x`), without secrets. */
   targetFlags: listOf(z.string()).default([]),
 })
 

@@ -5,7 +5,7 @@ import { type Logger, pino } from 'pino'
 import { Redactor } from '../../campaign/events/redact-events.js'
 import type { Budget } from '../../campaign/schedule.js'
 import type { Config } from '../../config/config.js'
-import { flagOr, targetFlags } from '../../config/settings.js'
+import { flagOr, flagWords, targetFlags } from '../../config/settings.js'
 import { unknownName } from '../../model/nearest.js'
 import type { TargetFacts } from '../../model/target.js'
 import { exitCodeOf, type StopReason } from '../../report/conclusion.js'
@@ -85,10 +85,12 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
   })
   const screen = reporters.has('console') ? openConsole(flags.quiet === true) : undefined
   if (screen) log.subscribe((event) => screen.show(event))
+  const timeout = flagOr(flags.timeout, 'timeout', facts.config.timeout)
   const run = {
     run: basename(log.folder),
     name,
-    targetFlags: [...targetFlags(flags, facts.config)],
+    // Whether a slow answer is a hang depends on the time limit.
+    targetFlags: [...targetFlags(flags, facts.config), ...flagWords({ timeout })],
     startedAt: new Date(log.startedAtMs).toISOString(),
     config: { ...facts.settings },
     seed: facts.seed.toString(),
