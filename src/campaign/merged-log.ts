@@ -1,5 +1,4 @@
-import { Causes } from '../findings/causes.js'
-import { recordedCauses } from '../findings/recorded-causes.js'
+import { RecordedCauses } from '../findings/recorded-causes.js'
 import { UsageError } from '../model/errors.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { summarize } from '../report/summary.js'
@@ -33,8 +32,8 @@ export function mergedLog(logs: readonly Log[]) {
   const [first, ...others] = parts
   if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
   for (const { started } of others) refuseOther(first.started, started)
-  const inOrder = parts.map(({ log }) => log)
-  const causes = recordedCauses(inOrder, new Causes(), new Causes())
+  const causes = new RecordedCauses()
+  for (const event of parts.flatMap(({ log }) => log)) causes.learn(event)
   const names = new Map<string, string>()
   const finished = new Set<string>()
   const merged = parts
@@ -46,9 +45,7 @@ export function mergedLog(logs: readonly Log[]) {
         const name = `${at} ${event.finding}`
         const finding = names.get(name) ?? `F${names.size + 1}`
         names.set(name, finding)
-        if (event.type !== 'finding-closed') return [{ ...event, finding }]
-        const cause = causes.get(event.id)
-        return [{ ...event, finding, cause: cause === event.id ? undefined : cause }]
+        return [causes.joined({ ...event, finding })]
       }
       if (event.type !== 'case-finished') return [event]
       // A shard that was run twice counts once.

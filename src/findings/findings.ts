@@ -35,7 +35,7 @@ import { errorOf, mayFollowWrite } from './looks.js'
 import { Losses } from './losses.js'
 import { tellsStatus } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
-import { recordedCauses } from './recorded-causes.js'
+import { RecordedCauses } from './recorded-causes.js'
 import type { JudgedPart } from './rest-of-case.js'
 
 /** Both sides. The subject's profile changes when something is learned about it. */
@@ -103,13 +103,14 @@ export class Findings {
     this.settings = { ...options.settings, onLost: (lost) => this.lost(lost) }
     const { before = [] } = options
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
-    const found = recordedCauses([before], this.causes, this.elsewhere)
+    const found = new RecordedCauses(this.causes, this.elsewhere)
+    for (const event of before) found.learn(event)
     const counted = closed.filter((event) => elsewhereText(event) === undefined)
-    this.ids = new Set(counted.flatMap(({ id }) => found.get(id) ?? []))
+    this.ids = new Set(counted.flatMap(({ id }) => found.of(id) ?? []))
     this.byAnswers = new Map(
       before.flatMap((event) => {
         const isSeen = event.type === 'finding-closed' || event.type === 'finding-seen'
-        return isSeen && event.answers ? [[event.answers, found.get(event.id) ?? event.id]] : []
+        return isSeen && event.answers ? [[event.answers, found.of(event.id) ?? event.id]] : []
       }),
     )
   }

@@ -1,38 +1,54 @@
 import { parseCase } from '../cases/case-file.js'
 import type { MismatchKind } from '../model/verdict.js'
-import type { EventOf, RunEvent } from '../report/events.js'
+import type { EventBody } from '../report/events.js'
 import { elsewhereText } from '../report/findings.js'
-import { of } from '../report/summary.js'
-import type { Causes } from './causes.js'
+import { Causes } from './causes.js'
 
-/**
- * Learns what other processes have found, in the order of their logs, so that each cause is reported once. Gives the id of the
- * cause of each finding, which is its own for the first one. `elsewhere`: the causes of findings that do not count.
- */
-export function recordedCauses(
-  logs: readonly (readonly RunEvent[])[],
-  causes: Causes,
-  elsewhere: Causes,
-): ReadonlyMap<string, string> {
-  const found = new Map<string, string>()
-  for (const [event, reduction] of logs.flatMap(findingsIn)) {
+type Body<Type> = Extract<EventBody, { readonly type: Type }>
+
+/** Learns from events what other processes or other files have found, so that each cause is reported once. */
+export class RecordedCauses {
+  /** By the id of a finding: that of its cause, which is its own for the first one. */
+  private readonly found = new Map<string, string>()
+  /** By the provisional name of a finding, until it is closed. */
+  private readonly reduced = new Map<string, Body<'finding-reduced'>>()
+
+  constructor(
+    private readonly counted = new Causes(),
+    /** The causes of findings that do not count. */
+    private readonly elsewhere = new Causes(),
+  ) {}
+
+  learn(event: EventBody): void {
+    if (event.type === 'finding-reduced') this.reduced.set(event.finding, event)
+    if (event.type !== 'finding-closed') return
     const { id, status, observed } = event
+    const reduction = this.reduced.get(event.finding)
+    this.reduced.delete(event.finding)
     // What proves nothing about others is no cause.
-    if (found.has(id) || (status === 'unconfirmed' && observed === undefined)) continue
-    const cause = addOne(elsewhereText(event) === undefined ? causes : elsewhere, event, reduction)
-    found.set(id, found.get(event.cause ?? cause) ?? cause)
+    if (this.found.has(id) || (status === 'unconfirmed' && observed === undefined)) return
+    const causes = elsewhereText(event) === undefined ? this.counted : this.elsewhere
+    const cause = addOne(causes, event, reduction)
+    this.found.set(id, this.of(event.cause ?? cause) ?? cause)
   }
-  return found
+
+  of(id: string): string | undefined {
+    return this.found.get(id)
+  }
+
+  /** The event with the cause that was learned for its finding. */
+  joined<Event extends EventBody>(event: Event): Event {
+    if (event.type !== 'finding-closed') return event
+    const cause = this.of(event.id)
+    return { ...event, cause: cause === event.id ? undefined : cause }
+  }
 }
 
-type Reduced = EventOf<'finding-reduced'> | undefined
-
-function findingsIn(log: readonly RunEvent[]) {
-  const reduced = new Map(of(log, 'finding-reduced').map((event) => [event.finding, event]))
-  return of(log, 'finding-closed').map((event) => [event, reduced.get(event.finding)] as const)
-}
-
-function addOne(causes: Causes, event: EventOf<'finding-closed'>, reduction: Reduced): string {
+function addOne(
+  causes: Causes,
+  event: Body<'finding-closed'>,
+  reduction: Body<'finding-reduced'> | undefined,
+): string {
   const { id, status, observed, sighting, mismatch, write } = event
   if (!sighting) return id
   const smallest = parseCase(event.case, id)

@@ -116,10 +116,10 @@ export function groupFindings(events: readonly RunEvent[]) {
   return { groups: groupsOf(findings), findings, open }
 }
 
-/** How a finding shows. Where it selects one value, with its type: `DATE: unknown timeout where rows was right`. */
+/** How a finding shows. Where it selects one value and does not say what became of it, with its type: `DATE: unknown timeout where rows was right`. */
 export function waysOf(seen: StatementForm & { readonly shows: string }): string {
   const { shows, types } = seen
-  return shows.includes(': ') || !isOfOneValue(seen) ? shows : `${types.join()}: ${shows}`
+  return /: | became /.test(shows) || !isOfOneValue(seen) ? shows : `${types.join()}: ${shows}`
 }
 
 function gravityIn({ mismatch }: FindingSummary): number {

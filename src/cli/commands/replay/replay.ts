@@ -5,6 +5,7 @@ import { caseName, type LoadedCase, loadCase } from '../../../cases/import/load.
 import type { StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { reportsFolder } from '../../../config/settings.js'
 import { causesIn } from '../../../findings/accepted/cause-match.js'
+import { RecordedCauses } from '../../../findings/recorded-causes.js'
 import type { EventBody } from '../../../report/events.js'
 import type { Trial } from '../../../trial/trial.js'
 import { brokenFile, caseFiles } from '../../case-files.js'
@@ -71,7 +72,8 @@ export async function replay(
   checkLooking(looking, { cases, specs: settings.specs, isTerminal: process.stdin.isTTY === true })
   const plan = { verb: 'replay', cases: [...cases, ...large].map(({ name }) => name) }
   const isHeld = looking.keep && hasOwnLab(settings.specs)
-  return replayRun(settings, plan, async (run) => {
+  return replayRun(settings, plan, async (opened) => {
+    const run = withOneFindingForEachCause(opened)
     for (const [at, { file, error }] of broken.entries()) {
       const about = { workload: file, index: cases.length + large.length + at, isLeftOut: false }
       run.record.emit({ type: 'case-not-run', ...about, ...brokenFile(file, error) })
@@ -90,6 +92,16 @@ export async function replay(
       await replayLargeFile(file, cases.length + index, { ...windows, run })
     }
   })
+}
+
+/** Each file is looked into by itself, because each has to say whether it differs. Only then are the findings joined. */
+function withOneFindingForEachCause(run: ReplayRun): ReplayRun {
+  const causes = new RecordedCauses()
+  const emit = (event: EventBody) => {
+    causes.learn(event)
+    run.record.emit(causes.joined(event))
+  }
+  return { ...run, record: { ...run.record, emit } }
 }
 
 type CaseTrial = readonly [NamedCase, Trial, readonly EventBody[]]
