@@ -185,7 +185,7 @@ export function constantFault({
   return (kind === 'tag' || kind === 'type') && isOther ? `* became ${said}` : undefined
 }
 
-/** What a difference looks like in statements of the same form: the key of one that is looked into once. */
-export function formOf({ oracle, kind, skeleton, shows, limit }: DifferenceKey): string {
-  return JSON.stringify([oracle, kind, skeleton, shows, limit])
+/** What a difference looks like in statements of the same form, whichever oracle has noticed it. Each is looked into once. */
+export function formOf({ kind, skeleton, shows, limit }: DifferenceKey): string {
+  return JSON.stringify([kind, skeleton, shows, limit])
 }

@@ -25,6 +25,9 @@ const CHANGED_LENGTH_MAX = 30
 /** These judge a promise and compare no answers, so their summary says what a client suffers. */
 const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
 
+/** The summary of `commit-order` names the commit first, which would leave no room for what is wrong. */
+const OF_WRITERS = /^at snapshot (\d+).*? it parts from its serial replay: (.*)$/s
+
 /** What a headline is made from: the mismatch of the smallest case, its steps, and the other ways in which it showed. */
 export interface Headlined {
   readonly oracle?: string
@@ -42,7 +45,10 @@ export interface Headlined {
 }
 
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
-export function headlineOf(finding: Headlined): string {
+export function headlineOf(asLogged: Headlined): string {
+  const [, snapshot, summary = asLogged.mismatch.summary] =
+    OF_WRITERS.exec(asLogged.mismatch.summary) ?? []
+  const finding = { ...asLogged, mismatch: { ...asLogged.mismatch, summary } }
   const { mismatch, oracle = '' } = finding
   const stale = staleCause(finding.diagnosis)
   if (stale) return `${stale}; a short case written for this fault shows it`
@@ -53,7 +59,7 @@ export function headlineOf(finding: Headlined): string {
   const said = [
     driver && `${driver} is affected`,
     finding.status === 'flaky' && 'at times',
-    sessionsOf(finding),
+    snapshot ? `with concurrent writers, from snapshot ${snapshot} on` : sessionsOf(finding),
     finding.diagnosis,
     words,
   ]

@@ -621,3 +621,15 @@ test('a wrong spelling of a MAP explains no lost rows beside a MAP', () => {
     ),
   ).toEqual([0, 1])
 })
+
+test('a cause explains the same form of difference when another oracle notices it', () => {
+  const causes = new Causes()
+  const seen = hang('SELECT a FROM t', 'INTEGER')
+  const key = { ...seen.key, kind: 'row-count', shows: 'more rows' } as const
+  const { plan } = seen.evidence
+  const finding = { id: 'GE-1', status: 'confirmed', case: { header: {}, plan } } as Finding
+  causes.add(finding, key, key)
+  const byWriters = { ...key, oracle: 'commit-order' }
+  expect(causes.explaining({ ...seen, key: byWriters })).toBe('GE-1')
+  expect(causes.explaining({ ...seen, key: { ...byWriters, shows: 'fewer rows' } })).toBeUndefined()
+})

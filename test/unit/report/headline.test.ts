@@ -480,3 +480,11 @@ test('a tab in a string is not shown as a space, and a line end between words is
     "no answer comes at SELECT 'a\\tb  c'",
   )
 })
+
+test('what concurrent writers get wrong is not cut off behind the name of a commit', () => {
+  const summary =
+    'at snapshot 2 (create-table-as {"op":"w2.2"} by w2) it parts from its serial replay: the reference has 4 rows, the subject 5'
+  expect(headline({ mismatch: 'row-count', summary }, { text: 'SELECT a FROM t' })).toBe(
+    'with concurrent writers, from snapshot 2 on: the number of rows is wrong at SELECT a FROM t: 5 rows in place of 4',
+  )
+})
