@@ -289,17 +289,21 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
   const features = featuresOf(finding)
   const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
   const type = wrongTypeOf(key)
+  const write = writeOf(finding)
   const isOnlyCount = key.kind === 'affected-rows' && !finding.write && !isFleeting(finding)
   const family = isOnlyCount ? `family: ${key.kind}` : familyOf(key)
   return {
-    ...{ finding, key, features, needs, type },
+    ...{ finding, key, features, needs, type, write },
     // Where the statement does not matter, what it has in common with an earlier one does not either.
     family: (!isOfAnyStatement(key) || isFleeting(finding)) && family,
     // A server has separate code for each delivery of a type, so each may have its own fault.
     sent: isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
     computed: finding.reduction?.minimal === true && computedOf(key, needs),
-    faults: faultsOf(plan, key, finding.attribution?.diagnosis),
-    write: writeOf(finding),
+    faults: [
+      ...faultsOf(plan, key, finding.attribution?.diagnosis),
+      // No imitation shows this in an end state: without the ROLLBACK, the end of the session rolls back.
+      write?.kind === 'ROLLBACK' && 'an earlier ROLLBACK has no effect',
+    ],
   }
 }
 
@@ -314,7 +318,7 @@ function writeOf({ write, reduction, case: { plan } }: FoundCase) {
   const isPlain = tellingIn(features).length === 0
   // Where a plain write goes wrong only after a CREATE TABLE and two more steps, the number of writes matters, and not their text.
   const isByCount = isPlain && isMinimal && write.stepIndex > 2
-  return { look: `write: ${kind}`, needs, features, isPlain, isByCount }
+  return { kind, look: `write: ${kind}`, needs, features, isPlain, isByCount }
 }
 
 /** Without what a case needs to have rows, unless nothing else is there. */
