@@ -71,6 +71,7 @@ const WAYS: readonly Statement[] = [
   statement("SELECT CAST('duck' AS INTEGER)"),
   statement('SELEC 1'),
   statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
+  statement('SELECT 1; SELECT 2; SELECT 3', { delivery: 'pipeline' }),
   statement('SELECT 1; SELECT * FROM no_such_table; SELECT 2', { delivery: 'pipeline' }),
   statement('SELECT 4'),
 ]

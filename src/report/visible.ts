@@ -38,9 +38,11 @@ export function oneLine(text: string): string {
   return visible(text.trim().replaceAll(/\s+/g, (gap) => (/[^ ]/.test(gap) ? ' ' : gap)))
 }
 
-/** Escapes tabs and line ends inside of the strings of a statement, which `oneLine` would turn into spaces. */
+/** Shows the tabs and line ends that `oneLine` must not turn into spaces: those in strings, and the one that ends a comment. */
 export function withVisibleStrings(sql: string): string {
-  return sql.replaceAll(/--.*|'[^']*'/g, (part) => (part.startsWith("'") ? visible(part) : part))
+  return sql.replaceAll(/--.*\n?|'[^']*'/g, (part) =>
+    part.startsWith("'") ? visible(part) : part.replace('\n', '\\n\n'),
+  )
 }
 
 /** Like `visible`, for a text of several lines. Line feeds and indentation stay as they are. */

@@ -235,6 +235,13 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (summary.includes('no message has the type'))
       return `a message has a wrong length, or stray bytes follow it, in the answer to ${asked}`
     const due = /; \w+ is not answered$/.exec(subject) ?? ''
+    // ParseComplete and BindComplete begin the answer to the next statement.
+    if (
+      !due &&
+      /type '[12]' has no place/.test(summary) &&
+      stepOf(finding)?.delivery?.startsWith('pipeline')
+    )
+      return `an Execute is not answered, and the answer to the next statement comes in its place, at ${asked}`
     return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}${due}`
   },
   state: endState,

@@ -48,11 +48,13 @@ export function atStatement(finding: Headlined, isAtEnd = false): string {
   const text = statementOf(finding)
   // A query that only reads a table shows what has happened before it.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
-  // So does an error whose smallest case needs a transaction or a setting.
+  // So does an error whose smallest case needs a transaction, a setting or a cancel request.
   const isLater =
     ['outcome', 'error-class'].includes(finding.mismatch.mismatch) &&
     finding.reduced?.minimal &&
-    finding.steps?.some((step) => /^(?:BEGIN|SET)\b/.test(statementKind(step.text)))
+    finding.steps?.some(
+      ({ text }) => /^(?:BEGIN|SET)\b/.test(statementKind(text)) || OF_SESSION.test(text),
+    )
   const before = (isPlain || isLater) && historyOf(finding)
   const after = before && before !== text ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const { length } = finding.reduced?.minimal ? splitStatements(text) : []

@@ -488,3 +488,26 @@ test('what concurrent writers get wrong is not cut off behind the name of a comm
     'with concurrent writers, from snapshot 2 on: the number of rows is wrong at SELECT a FROM t: 5 rows in place of 4',
   )
 })
+
+test('a statement of a pipeline that is left out is not called a stray message', () => {
+  const summary = "the endpoint broke the protocol: a message of type '1' has no place here"
+  const step = { text: 'SELECT 1; SELECT 2; SELECT 3', delivery: 'pipeline' }
+  const said = (subject: string) => headline({ mismatch: 'protocol', summary, subject }, step)
+  expect(said('(bytes 31)')).toMatch(/^an Execute is not answered, .* in a pipeline$/)
+  expect(said('(bytes 31); Bind is not answered')).toMatch(/; Bind is not answered$/)
+})
+
+test('an error that needs an earlier cancel request names it', () => {
+  const sides = { session: 'a', reference: '', subject: '' }
+  const steps = ['-- cancel session a', 'SELECT 0'].map((text) => ({ ...sides, text }))
+  const mismatch = { mismatch: 'outcome', subject: 'error interrupt: canceled', stepIndex: 1 }
+  expect(headline(mismatch, {}, { steps, reduced: { minimal: true } })).toBe(
+    'an error comes at SELECT 0 after cancel session a: canceled',
+  )
+})
+
+test('a statement behind a comment does not look like a part of it', () => {
+  expect(headline({ mismatch: 'crash' }, { text: '-- web\nBEGIN' })).toBe(
+    'the connection is closed at -- web\\n BEGIN',
+  )
+})
