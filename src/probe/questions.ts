@@ -87,6 +87,14 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
   [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'SELECT * FROM no_such_table', 'COMMIT', ROWS],
   [TABLE, 'INSERT INTO t (i) VALUES (1), (1)', ROWS, "UPDATE t SET v = 'b' WHERE i = 7", ROWS],
   [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (2)', 'INSERT INTO t (i) VALUES (2)', 'COMMIT', ROWS],
+  [
+    TABLE,
+    'BEGIN',
+    'INSERT INTO t (i) VALUES (2)',
+    'INSERT INTO t (i) VALUES (2)',
+    'ROLLBACK',
+    ROWS,
+  ],
   [TABLE, 'START TRANSACTION', "INSERT INTO t VALUES (3, 'c')", 'ROLLBACK', ROWS],
   [TABLE, 'EXPLAIN INSERT INTO t (i) VALUES (1)', ROWS],
   [
