@@ -249,7 +249,7 @@ const findingReduced = z.object({
   stepsAfter: count,
   executions: count,
   elapsedMs: z.number().nonnegative(),
-  /** False if the reducer's budget ended too early. */
+  /** False if the reducer's budget ended too early, or the fault showed too seldom. */
   minimal: z.boolean(),
   /** What could not be removed: each failed removal of the last round, and what happened without that part. */
   mattered: listOf(z.object({ what: z.string(), instead: z.string() })).default([]),

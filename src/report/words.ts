@@ -137,11 +137,12 @@ export function stepText({ oracle, mismatch, steps }: FindingSummary): string {
 }
 
 /** Example: `reduced from 41 to 4 steps with 120 executions in 38 s`; undefined if nothing was reduced. */
-export function reducedText({ reduced }: FindingSummary): string | undefined {
+export function reducedText({ reduced, status }: FindingSummary): string | undefined {
   if (!reduced) return undefined
   const { stepsBefore, stepsAfter, executions, elapsedMs, minimal } = reduced
   const work = `${plural(executions, 'execution')} in ${formatDuration(elapsedMs)}`
-  const open = minimal ? '' : '; not minimal, the budget ended first'
+  const why = status === 'flaky' ? 'it shows too seldom for the budget' : 'the budget ended first'
+  const open = minimal ? '' : `; not minimal, ${why}`
   return `reduced from ${stepsBefore} to ${plural(stepsAfter, 'step')} with ${work}${open}`
 }
 

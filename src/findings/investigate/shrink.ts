@@ -134,8 +134,9 @@ async function reduceSure(
   const more = isUnanswered(task.signature) ? undefined : await count(FLAKY_RUNS - again.of)
   const runs = more ? together(again, more) : again
   // Each candidate had one run, so what was kept may not be needed.
-  const unproven = { ...reduction, minimal: false, mattered: [] }
-  return runs.last && { reduction: unproven, tiers: runner.tiers, runs, shown: runs.last }
+  return (
+    runs.last && { reduction: unproven(reduction), tiers: runner.tiers, runs, shown: runs.last }
+  )
 }
 
 /** Reduces a flaky finding. Each candidate is run until it shows the finding, so often that few are missed. */
@@ -165,5 +166,11 @@ async function reduceFlaky(
   })
   const final = await count(reduction.case)
   const shown = final.last ?? runner.shown(reduction.case) ?? task.runs.last
-  return shown && { reduction, tiers: runner.tiers, runs: final, shown }
+  // Where the result does not show it either, the smaller candidates have proven nothing.
+  const proven = final.seen > 0 ? reduction : unproven(reduction)
+  return shown && { reduction: proven, tiers: runner.tiers, runs: final, shown }
+}
+
+function unproven(reduction: Reduction): Reduction {
+  return { ...reduction, minimal: false, mattered: [] }
 }

@@ -220,6 +220,19 @@ test('a case that cannot become smaller is run again, and is minimal if it is fl
   expect(result?.reduction.minimal).toBe(true)
 })
 
+test('a case that stops showing its fault is not called minimal', async () => {
+  let answers = 0
+  // Two runs find it, one of three confirms it, and one of the next twenty.
+  const atFirst: Lie = (sql, outcome) => {
+    const wrong = sql.includes(A_BLOB) ? BLOB(sql, outcome) : undefined
+    answers += Number(wrong !== undefined)
+    return [1, 2, 3, 10].includes(answers) ? wrong : undefined
+  }
+  const result = await shrunk(`SELECT 1; SELECT ${A_BLOB};`, sidesWith(atFirst), { confirm: 3 })
+  expect(result?.runs.seen).toBe(0)
+  expect(result?.reduction).toMatchObject({ minimal: false, mattered: [] })
+})
+
 test('a small case that seldom shows the finding is kept where no time is left for a better one', async () => {
   let isLate = false
   const sides = sidesWith(everyFifth(BLOB, 0))
