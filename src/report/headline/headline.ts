@@ -95,7 +95,12 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
   const table = shortName(write.table)
   const step = steps[write.stepIndex]
-  const after = afterStep(step && { ...step, text: fromFirstOn(table, step.text) })
+  const before = steps.slice(0, write.stepIndex).findLast((one) => one.session === step?.session)
+  const isAborted =
+    /^(?:COMMIT|ROLLBACK)$/.test(statementKind(step?.text ?? '')) &&
+    /(?:^|; )error /.test(before?.reference ?? '')
+  const text = `${isAborted ? 'an error and ' : ''}${fromFirstOn(table, step?.text ?? '')}`
+  const after = afterStep(step && { ...step, text })
   if (write.summary.startsWith('the table '))
     return `${write.summary.replace('table', () => `table ${table}`)}${where}${after}`
   return `wrong rows are left in ${table}${where}${after}: ${withCounts(write.summary)}`

@@ -511,3 +511,19 @@ test('a statement behind a comment does not look like a part of it', () => {
     'the connection is closed at -- web\\n BEGIN',
   )
 })
+
+test('rows that the end of a transaction keeps only after an error say so', () => {
+  const said = (reference: string) => {
+    const sides = { session: 'a', reference: 'done', subject: '' }
+    const steps = [
+      { ...sides, text: 'INSERT INTO t VALUES (0)', reference },
+      { ...sides, text: 'ROLLBACK' },
+    ]
+    const write = { stepIndex: 1, table: 't', summary: 'the reference has 0 rows, the subject 1' }
+    return headline({ mismatch: 'state', stepIndex: undefined }, {}, { steps, write })
+  }
+  expect([said('error constraint: no'), said('1 row changed')]).toEqual([
+    'wrong rows are left in t after an error and ROLLBACK: 1 row in place of 0',
+    'wrong rows are left in t after ROLLBACK: 1 row in place of 0',
+  ])
+})
