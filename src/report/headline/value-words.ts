@@ -25,11 +25,13 @@ export function wrongValueText(finding: Headlined): string {
     isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`),
   )
   // A list that is compared as a whole has no inner type in `shows`.
-  const named = (one: string) =>
-    one === 'LIST' && one === type && sighting?.types.length === 1
-      ? sighting.types.join()
-      : one.replaceAll(' in LIST', '[]')
-  const types = listed([...new Set([type, ...typesIn(alike)])].map(named), TYPES_LENGTH_MAX)
+  const named = (one: string) => {
+    if (one === 'LIST' && one === type && sighting?.types.length === 1) return sighting.types.join()
+    // Where a whole MAP or STRUCT cannot be read, the type of its first part is there by chance.
+    const whole = isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one
+    return whole.replaceAll(' in LIST', '[]')
+  }
+  const types = listed([...new Set([type, ...typesIn(alike)].map(named))], TYPES_LENGTH_MAX)
   if (sighting?.fault === RAW_BYTES)
     return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
   if (sighting?.fault === UNQUOTED)

@@ -126,6 +126,16 @@ test('binary bytes that do not fit the described type are not blamed on the text
   )
 })
 
+test('a MAP that cannot be read is not named by the type of its values', () => {
+  const summary = '({"a" => 1}) became (not MAP(VARCHAR, INTEGER): OrderedMap{a: 1})'
+  const how = 'a value became no value'
+  const sighting = { types: ['MAP(VARCHAR, INTEGER)'], shows: `INTEGER in MAP: ${how}` }
+  const shows = [`DATE in MAP: ${how}`, `VARCHAR in MAP in LIST: ${how}`]
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
+    /^a value of type MAP, MAP\[\] is not in PostgreSQL's text format/,
+  )
+})
+
 test('a text that is no label of its ENUM is a wrong value, not one in another format', () => {
   const summary = "(ok) became (not ENUM('ok'): OK)"
   const sighting = { types: ["ENUM('ok')"], shows: 'ENUM: a value became no value' }
