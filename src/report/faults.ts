@@ -67,9 +67,11 @@ export function faultsText(one: CaseFaults): string {
   const writes = sessions.flatMap((session) => session.writes)
   const isAcknowledged = ({ end }: (typeof writes)[number]) => end === 'acknowledged'
   const acknowledged = sum(writes.filter(isAcknowledged), ({ count }) => count)
+  const caused = `${visible(workload)} #${index}: ${harmText(one)}`
+  if (acknowledged === 0) return `${caused}, which shows nothing: no write was ever acknowledged`
   const lost = lostWrites?.count === 0 ? 'none' : formatCount(lostWrites?.count ?? 0)
   return [
-    `${visible(workload)} #${index}: ${harmText(one)} after ${plural(faults[0]?.acknowledged ?? 0, 'write')}`,
+    `${caused} after ${plural(faults[0]?.acknowledged ?? 0, 'write')}`,
     silenceText(faults),
     `${plural(acknowledged, 'write')} acknowledged`,
     ...(lostWrites ? [`${lost} lost`] : []),

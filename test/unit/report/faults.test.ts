@@ -60,6 +60,12 @@ test('a terminal gets one line for each case with faults', () => {
   expect(said({}, { count: 12, first: lost, last: lost })).toMatch(/acknowledged, 12 lost$/)
 })
 
+test('faults are not blamed, and no write is called safe, where nobody could ever write', () => {
+  expect(said({ sessions: [] })).toBe(
+    'n1 (leader) killed, which shows nothing: no write was ever acknowledged',
+  )
+})
+
 test.each([
   [
     'several nodes',
