@@ -24,6 +24,8 @@ export interface LiveConsoleOptions {
 /** On a terminal, a block that is repainted below the findings; elsewhere a line for each event. It has to be stopped. */
 export class LiveConsole {
   readonly #state = new LiveState()
+  /** A server with a wrong tag has it in a hundred statements before the first is looked into. */
+  readonly #seen = new Set<string>()
   #story: RunEvent[] = []
   #painted = 0
   #timer: NodeJS.Timeout | undefined
@@ -40,7 +42,13 @@ export class LiveConsole {
   onEvent(event: RunEvent): void {
     this.#state.add(event)
     if (this.options.terminal().live) this.#keep(event)
-    else this.#say(eventLine(event))
+    else if (!this.#isRepeated(event)) this.#say(eventLine(event))
+  }
+
+  #isRepeated(event: RunEvent): boolean {
+    if (event.type !== 'mismatch-seen') return false
+    const { size } = this.#seen
+    return this.#seen.add(event.mismatch.summary).size === size
   }
 
   within(text: string): void {

@@ -199,7 +199,7 @@ describe('the terminal', () => {
 })
 
 describe('the live console', () => {
-  function watch(live: boolean): string {
+  function watch(live: boolean, events = syntheticRun()): string {
     let text = ''
     const stream = {
       write: (more: string) => {
@@ -209,7 +209,7 @@ describe('the live console', () => {
     const terminal = () => ({ live, color: false, columns: 100 })
     const watched = new LiveConsole({ stream, terminal, elapsedMs: () => 5000 })
     watched.start()
-    for (const event of syntheticRun()) watched.onEvent(event)
+    for (const event of events) watched.onEvent(event)
     watched.stop()
     return text
   }
@@ -224,6 +224,16 @@ describe('the live console', () => {
         "✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows  typed-mutations #2100  confirmed 5/5",
       ]
     `)
+  })
+
+  test('says in a log only once that a mismatch was seen', () => {
+    const seen = ['UPDATE', 'UPDATE', 'DELETE'].map((tag, index) => {
+      const answers = { reference: '', subject: '', ignored: [] }
+      const mismatch = { kind: 'mismatch', mismatch: 'tag', summary: tag, ...answers } as const
+      const where = { workload: 'types', index, oracle: 'differential' }
+      return { type: 'mismatch-seen', ...where, mismatch } as const
+    })
+    expect(watch(false, numbered(seen)).match(/index=\d/g)).toEqual(['index=0', 'index=2'])
   })
 
   test('writes no control sequence where nobody watches', () => {
