@@ -1,3 +1,4 @@
+import { clip } from '../../model/clip.js'
 import { RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
 import { isOfOneValue } from '../../sql/one-value.js'
 import { pgTypeOf } from '../../types/sql-types.js'
@@ -8,6 +9,8 @@ import type { Headlined } from './headline.js'
 import { atStatement, stepOf, withDelivery } from './statement-words.js'
 
 const NAMES_MAX = 4
+/** How the value was asked for comes after it, and must still fit. */
+const SENT_LENGTH_MAX = 45
 /** The wrong value comes after its types, and must still fit. */
 const TYPES_LENGTH_MAX = 45
 
@@ -57,7 +60,7 @@ function unreadableText(
   const [, reads, text] = /^(?: \(([^()]*)\))?: (.*)\)$/s.exec(rest) ?? []
   if (text === undefined) return undefined
   const needs = sighting.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
-  const sent = `${right} is sent as ${text || 'an empty text'}${needs}`
+  const sent = `${right} is sent as ${clip(text, SENT_LENGTH_MAX) || 'an empty text'}${needs}`
   if (reads?.startsWith('oid '))
     return `a value of type ${types} is described as ${pgNameOf(reads) ?? reads}, and is not in the binary format of that type: ${sent}`
   // Only where a client was seen to misread such a text is that claimed.
