@@ -1,7 +1,7 @@
 import { isCounted } from './findings.js'
 import { headlineOf } from './headline/headline.js'
 import type { RunSummary } from './summary.js'
-import { graverTexts, kindText, placeOf } from './words.js'
+import { graverTexts, inEachFile, kindText, placeOf } from './words.js'
 import { answerLines, statementsOf } from './writers/finding-text.js'
 
 export interface Annotation {
@@ -17,16 +17,18 @@ export interface Annotation {
 /** What makes a run red: the findings that count, and the files that cannot be run. */
 export function problemsOf(summary: RunSummary, folder: string): readonly Annotation[] {
   return [
-    ...summary.findings.filter(isCounted).map((finding) => ({
-      ...{ level: 'error' as const, ...placeOf(finding, summary, folder) },
-      title: `${finding.id} ${kindText(finding.mismatch)}`,
-      text: [
-        headlineOf(finding),
-        ...graverTexts(summary.findings, [finding]),
-        ...statementsOf(finding),
-        ...answerLines(finding, summary),
-      ].join('\n'),
-    })),
+    ...inEachFile(summary)
+      .filter(isCounted)
+      .map((finding) => ({
+        ...{ level: 'error' as const, ...placeOf(finding, summary, folder) },
+        title: `${finding.id} ${kindText(finding.mismatch)}`,
+        text: [
+          headlineOf(finding),
+          ...graverTexts(summary.findings, [finding]),
+          ...statementsOf(finding),
+          ...answerLines(finding, summary),
+        ].join('\n'),
+      })),
     ...summary.notRun
       .filter(({ isLeftOut }) => !isLeftOut)
       .map(({ workload: file, line, because: text }) => ({

@@ -21,6 +21,7 @@ import {
   matteredTexts,
   mendedText,
   notRunText,
+  otherFilesText,
   reasonText,
   reducedText,
   statusText,
@@ -60,6 +61,7 @@ export function remarksOf(
   return filled([
     // Pages have all of each finding.
     ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
+    ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
     ['Versions', [versionsText(summary)], ''],
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],

@@ -1,6 +1,8 @@
+import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
 import { clip } from '../model/clip.js'
 import { gravityOf } from '../model/gravity.js'
+import { groupBy } from '../model/group-by.js'
 import { shellWord } from '../model/shell-word.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { wordTable } from '../model/word-table.js'
@@ -77,6 +79,44 @@ export function leftOpenTexts({ unfollowed, open, finished }: LeftOpen): readonl
 /** Example: `GE-1 also shows as GE-2, GE-3`. */
 export function groupText({ id, members }: FindingGroup): string {
   return `${id} also shows as ${members.slice(1).join(', ')}`
+}
+
+type WithFiles = Pick<RunSummary, 'findings' | 'started'>
+
+/** The other replayed files that show the cause of a finding. Each of them differs, although only the first has the finding. */
+function otherFilesOf(
+  first: FindingSummary,
+  { findings, started }: WithFiles,
+): readonly Occurrence[] {
+  const { files } = started.config
+  if (!Array.isArray(files) || !isCounted(first)) return []
+  const seen = findings
+    .filter(({ id, cause }) => (cause ?? id) === first.id)
+    .flatMap(({ seen }) => seen)
+  const others = seen.filter(({ workload }) => workload !== first.workload)
+  return [...groupBy(others, ({ workload }) => workload).values()].flatMap((all) => all.slice(0, 1))
+}
+
+/** The findings, each once for every file that shows its cause, so that no such file looks clean in CI. */
+export function inEachFile(summary: WithFiles): readonly FindingSummary[] {
+  const further = summary.findings.flatMap((one) =>
+    otherFilesOf(one, summary).map((place) => ({ ...one, line: undefined, ...place })),
+  )
+  // GitHub shows only the first ten, which should be different ones.
+  return [...summary.findings, ...further]
+}
+
+/** Example: `GE-1 is also in b.sql:3, c.sql:1`. */
+export function otherFilesText(first: FindingSummary, summary: WithFiles): string | undefined {
+  const others = otherFilesOf(first, summary).map(whereText)
+  return others.length > 0 ? `${first.id} is also in ${others.join(', ')}` : undefined
+}
+
+/** What to do next. `known add` looks for a finding below `reports`, unless it is told another folder. */
+export function nextText({ next, verdict }: RunSummary, folder: string): string | undefined {
+  const out = dirname(folder)
+  const isElsewhere = next !== undefined && verdict === 'findings' && out !== 'reports'
+  return isElsewhere ? `${next} --out ${shellWord(out)}` : next
 }
 
 /** A lost commit must not go unsaid because a wrong count has the same cause and was seen first. One line for each such cause. */

@@ -4,7 +4,7 @@ import { formatCount, formatDuration, plural } from '../numbers.js'
 import { remarksOf } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { visible } from '../visible.js'
-import { changeText, replayLines, statusText, titleOf, whereText } from '../words.js'
+import { changeText, nextText, replayLines, statusText, titleOf, whereText } from '../words.js'
 import { findingText } from '../writers/finding-text.js'
 import { type Paint, painter, type TextColour } from './paint.js'
 
@@ -21,9 +21,10 @@ export function finalSummary(summary: RunSummary, options: FinalOptions): readon
   const causes = summary.findings.filter(({ cause }) => cause === undefined)
   const shown = causes.slice(0, FINDINGS_SHOWN_MAX)
   const rest = causes.slice(FINDINGS_SHOWN_MAX)
+  const next = nextText(summary, options.folder)
   return [
     paint(LOOKS[summary.verdict].tone, visible(summary.conclusion)),
-    ...(summary.next === undefined ? [] : [`  next: ${visible(summary.next)}`]),
+    ...(next === undefined ? [] : [`  next: ${visible(next)}`]),
     ...summary.changes.map((one) => `  ${visible(changeText(one))}`),
     ...shown.flatMap((finding) => ['', ...findingBlock(finding, summary, options)]),
     ...(rest.length > 0 ? ['', ...rest.map((finding) => findingLine(finding, paint))] : []),

@@ -4,7 +4,7 @@ import { type FindingSummary, isCounted, uncountedText } from '../findings.js'
 import { knownText, seenKnown } from '../known.js'
 import { plural } from '../numbers.js'
 import type { RunSummary } from '../summary.js'
-import { graverTexts, kindText, notRunText, replayLines, titleOf } from '../words.js'
+import { graverTexts, inEachFile, kindText, notRunText, replayLines, titleOf } from '../words.js'
 import { findingText } from './finding-text.js'
 
 // The library's types describe an ES module with a default export, but Node returns the builder itself.
@@ -18,11 +18,12 @@ const RUN_SUITE = 'goldeneye'
 export function junitXml(summary: RunSummary, folder: string): string {
   const builder = junit.newBuilder().name(xmlSafe(summary.conclusion))
   runSuite(builder.testSuite().name(RUN_SUITE), summary)
+  const placed = inEachFile(summary)
   for (const workload of summary.workloads) {
     const suite = builder.testSuite().name(xmlSafe(workload.workload))
     suite.timestamp(summary.started.startedAt).time(workload.elapsedMs / 1000)
     for (const oracle of workload.oracles) oracleTest(suite, workload, oracle)
-    for (const finding of summary.findings.filter((one) => one.workload === workload.workload))
+    for (const finding of placed.filter((one) => one.workload === workload.workload))
       findingTest(suite, finding, { summary, folder })
   }
   for (const event of summary.notRun) notRunTest(builder.testSuite(), event)

@@ -9,6 +9,7 @@ import { oracleTable, type ReportTable, voteTable, workloadTable } from '../tabl
 import { visible } from '../visible.js'
 import {
   graverTexts,
+  nextText,
   replayLines,
   statusText,
   stepText,
@@ -34,6 +35,7 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
     ...[oracleTable(summary), workloadTable(summary)],
     ...[...summary.faults.map(faultTable), ...summary.loads.map(loadTable)],
   ]
+  const next = nextText(summary, folder)
   const text = [
     `# ${plain(summary.conclusion)}`,
     ...(titles.length > 1 ? [list({ title: 'At a glance', lines: titles })] : []),
@@ -46,7 +48,7 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
     ]),
     ...uncounted(summary).map(list),
     `${plain(summary.reason)} (exit code ${summary.exitCode})`,
-    ...(summary.next === undefined ? [] : [`Next: ${plain(summary.next)}`]),
+    ...(next === undefined ? [] : [`Next: ${plain(next)}`]),
     [
       `reference ${plain(targetText(summary.reference))}`,
       `subject ${plain(targetText(summary.subject))}`,
