@@ -301,7 +301,7 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
     computed: finding.reduction?.minimal === true && computedOf(key, needs),
     faults: [
       ...faultsOf(plan, key, finding.attribution?.diagnosis),
-      // No imitation shows this in an end state: without the ROLLBACK, the end of the session rolls back.
+      // diagnosis.ts cannot find this in an end state: if it leaves out the ROLLBACK, closing the session rolls back.
       write?.kind === 'ROLLBACK' && 'an earlier ROLLBACK has no effect',
     ],
   }

@@ -8,7 +8,7 @@ type Body<Type> = Extract<EventBody, { readonly type: Type }>
 
 /** Learns from events what other processes or other files have found, so that each cause is reported once. */
 export class RecordedCauses {
-  /** By the id of a finding: that of its cause, which is its own for the first one. */
+  /** Maps the id of a finding to the id of its cause. The first finding of a cause maps to itself. */
   private readonly found = new Map<string, string>()
   /** By the provisional name of a finding, until it is closed. */
   private readonly reduced = new Map<string, Body<'finding-reduced'>>()

@@ -116,7 +116,7 @@ export function groupFindings(events: readonly RunEvent[]) {
   return { groups: groupsOf(findings), findings, open }
 }
 
-/** How a finding shows. Where it selects one value and does not say what became of it, with its type: `DATE: unknown timeout where rows was right`. */
+/** How a finding shows. A query for one value gets its type in front, unless the text names a change: `DATE: unknown timeout where rows was right`. */
 export function waysOf(seen: StatementForm & { readonly shows: string }): string {
   const { shows, types } = seen
   return /: | became /.test(shows) || !isOfOneValue(seen) ? shows : `${types.join()}: ${shows}`

@@ -112,7 +112,7 @@ export function otherFilesText(first: FindingSummary, summary: WithFiles): strin
   return others.length > 0 ? `${first.id} is also in ${others.join(', ')}` : undefined
 }
 
-/** What to do next. `known add` looks for a finding below `reports`, unless it is told another folder. */
+/** What to do next. `known add` needs `--out` to find a run that is not in the folder `reports`. */
 export function nextText({ next, verdict }: RunSummary, folder: string): string | undefined {
   const out = dirname(folder)
   const isElsewhere = next !== undefined && verdict === 'findings' && out !== 'reports'
@@ -181,8 +181,8 @@ export function reducedText({ reduced, status }: FindingSummary): string | undef
   if (!reduced) return undefined
   const { stepsBefore, stepsAfter, executions, elapsedMs, minimal } = reduced
   const work = `${plural(executions, 'execution')} in ${formatDuration(elapsedMs)}`
-  const why = status === 'flaky' ? 'it shows too seldom for the budget' : 'the budget ended first'
-  const open = minimal ? '' : `; not minimal, ${why}`
+  const or = status === 'flaky' ? ' or the fault shows too seldom' : ''
+  const open = minimal ? '' : `; not minimal, the budget ended first${or}`
   return `reduced from ${stepsBefore} to ${plural(stepsAfter, 'step')} with ${work}${open}`
 }
 

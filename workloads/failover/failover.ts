@@ -34,7 +34,7 @@ export const failover = defineWorkload({
         `the fault "${odd}" is not possible here`,
         `possible are ${able.join(', ')}; docs/failover.md says how to make others possible`,
       )
-    // A user may ask for more: the only node under our control may be one of many.
+    // `--faults` may still name the others: the only node that goldeneye controls may be one of many.
     const fitting = possible.flatMap(([name, { needsFollower }]) =>
       needsFollower && nodeCount === 1 ? [] : name,
     )

@@ -166,7 +166,7 @@ async function reduceFlaky(
   })
   const final = await count(reduction.case)
   const shown = final.last ?? runner.shown(reduction.case) ?? task.runs.last
-  // Where the result does not show it either, the smaller candidates have proven nothing.
+  // If the result no longer shows the fault, smaller candidates may have missed it by chance.
   const proven = final.seen > 0 ? reduction : unproven(reduction)
   return shown && { reduction: proven, tiers: runner.tiers, runs: final, shown }
 }

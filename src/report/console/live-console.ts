@@ -24,7 +24,7 @@ export interface LiveConsoleOptions {
 /** On a terminal, a block that is repainted below the findings; elsewhere a line for each event. It has to be stopped. */
 export class LiveConsole {
   readonly #state = new LiveState()
-  /** A server with a wrong tag has it in a hundred statements before the first is looked into. */
+  /** The summaries of the mismatches that were printed. One wrong command tag would print dozens of equal lines. */
   readonly #seen = new Set<string>()
   #story: RunEvent[] = []
   #painted = 0
