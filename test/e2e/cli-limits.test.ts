@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 import { eventsOf, goldeneye, newPlace } from './cli.js'
 import { narrowServer } from './narrow-server.js'
+import { unrulyServer } from './unruly-server.js'
 
 const ONE = ['--seed', '1', '--cases', '1']
 const TWO = ['--seed', '1', '--cases', '2']
@@ -47,6 +48,33 @@ test('a login that may only read', async () => {
   expect(stdout).toMatch(/^0 findings after 2 cases, .* \((?:98|99|100) % executed on both\)/)
   expect(code).toBe(0)
   expect(incidentsOf(place)).toMatch(/lets user "u" create no schema \(.*read-only mode.*\)/)
+})
+
+test('a server that creates a schema and answers with an error keeps none of ours', async () => {
+  const place = newPlace()
+  const { url } = await unrulyServer({
+    does: 'fails when it is done',
+    at: /(CREATE|DROP) SCHEMA ["g]/,
+  })
+  const { code } = await goldeneye(place, ['run', 'types', ...ONE, '--subject', url])
+  expect(code).toBe(0)
+  expect(incidentsOf(place)).toContain('creates a schema and answers with an error (no result)')
+  const client = new pg.Client({ connectionString: url })
+  await client.connect()
+  const { rows } = await client.query("FROM duckdb_schemas() WHERE schema_name LIKE 'goldeneye%'")
+  await client.end()
+  expect(rows).toEqual([])
+})
+
+test('a server that ends where a login may only read: one finding, with that statement', async () => {
+  const place = newPlace()
+  const path = join(place.folder, 'db.duckdb')
+  ;(await DuckDBInstance.create(path)).closeSync()
+  const { port } = await startServer(undefined, { path, access: 'READ_ONLY' })
+  const { url } = await unrulyServer({ does: 'ends', at: /'42' AS TINYINT/, upstream: port })
+  const { code, stdout } = await goldeneye(place, ['run', ...TWO, '--wait', '1s', '--subject', url])
+  expect(code).toBe(1)
+  expect(stdout).toMatch(/^1 finding .*crash · the connection is closed at .*TINYINT.* is lost/s)
 })
 
 test('a server with many tables that are not ours', async () => {

@@ -21,6 +21,8 @@ export type Manner =
   /** From then on each answer is that of the statement before. */
   | 'answers late'
   | 'sends errors without SQLSTATE'
+  /** It executes the statement and answers with an error, each time. */
+  | 'fails when it is done'
   /** It goes on with its answer, a byte at a time. */
   | 'drips'
   | 'notices without end'
@@ -38,11 +40,13 @@ export interface UnrulyOptions {
   readonly backAfterMs?: number
   /** It is there again when this file is. */
   readonly backWithFile?: string
+  /** The port of the server behind it; without it, one is started. */
+  readonly upstream?: number
 }
 
 /** A real DuckDB over the protocol, and a way to it that misbehaves; gone when the test ends. */
 export async function unrulyServer(options: UnrulyOptions): Promise<UnrulyServer> {
-  const { port } = await startServer()
+  const port = options.upstream ?? (await startServer()).port
   const server = new UnrulyServer(port, options)
   await server.listen(0)
   onTestFinished(() => server.stop())
@@ -50,6 +54,7 @@ export async function unrulyServer(options: UnrulyOptions): Promise<UnrulyServer
 }
 
 const GOES_ON: ReadonlySet<Manner> = new Set(['answers late', 'sends errors without SQLSTATE'])
+const READY = message('Z', 'I')
 const DRIP_MS = 20
 const LOOK_MS = 20
 
@@ -123,6 +128,10 @@ export class UnrulyServer {
       else if (this.options.does === 'answers late') client.write(before)
       else if (this.options.does === 'sends errors without SQLSTATE')
         client.write(withoutSqlstate(bytes))
+      else if (this.options.does === 'fails when it is done' && bytes.includes(READY)) {
+        client.write(Buffer.concat([message('E', 'SERROR\0CXX000\0Mno result\0\0'), READY]))
+        isBent = false
+      }
     })
     client.on('data', (bytes) => {
       this.heardMs = Date.now()
@@ -159,6 +168,7 @@ export class UnrulyServer {
       case 'does not answer':
         return
       case 'answers late':
+      case 'fails when it is done':
       case 'sends errors without SQLSTATE':
         server.write(asked)
         return

@@ -93,13 +93,18 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const { tables, noSchema } = checked
     const found = isUnknown ? await probeNode(leader, { name, files }, base) : profile
     const able = noSchema === undefined ? found : without(found, 'schemas')
+    // An error does not prove that nothing was created: a server may fail only when it describes the result.
+    const left = able.capabilities.has('schemas')
+      ? undefined
+      : await dropLeftovers(leader, name, { profile: able, isRisky: false })
+    const isCreated = Boolean(left?.dropped.length)
     const reader = await statementReader()
     const ask = (sql: string) => leader.query(sql)
     const duckdb = await duckdbWithin(ask, { said: version, profile: found })
     const containment = rulesOf(options)
     await containment.functions?.learnFrom(ask, reader)
     const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }
-    return new PgTarget({ ...options, ...seen, reported: first?.reported }, nodes)
+    return new PgTarget({ ...options, ...seen, isCreated, reported: first?.reported }, nodes)
   } catch (error) {
     await Promise.all(nodes.map((node) => node.close()))
     throw error instanceof ConnectFailure ? error.asUsageError() : error
@@ -121,6 +126,8 @@ type OpenedOptions = PgTargetOptions & {
   readonly containment: ContainmentRules
   /** The endpoint's error where cases can have no schema. */
   readonly noSchema: Failure | undefined
+  /** Whether it has created the schema in spite of that error. */
+  readonly isCreated: boolean
 }
 
 interface OpenScope {
@@ -210,8 +217,7 @@ export class PgTarget implements Target {
   /** What the endpoint does not allow, and what would help, as sentences for people. */
   get restrictions(): readonly string[] {
     const { address, settings, isNarrow } = this.nodes.all[0] as PgNode
-    const { noSchema } = this.options
-    return restrictionsOf({ address, user: settings.user, noSchema, isNarrow })
+    return restrictionsOf({ ...this.options, address, user: settings.user, isNarrow })
   }
 
   /** What clean() could not drop, with the reason. */
@@ -222,7 +228,6 @@ export class PgTarget implements Target {
   async reset(scope: Scope): Promise<void> {
     this.guard(scope)
     for (const node of this.nodes.all) node.mayFail = false
-    if (!this.hasSchemas) return
     const over = this.nodes.all[0]?.settings.over
     let outcome: Outcome | undefined
     for (const waitMs of RETRY_WAITS_MS) {
@@ -230,7 +235,10 @@ export class PgTarget implements Target {
       await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
       if (outcome && over?.aborted) break
       const node = await this.nodes.homeOf(scope)
-      outcome = await this.schemas.create(scope.schema, (sql) => node.query(sql))
+      const send = (sql: string) => node.query(sql)
+      // A case without a schema needs an answer, too: a server that has ended would fail each of its statements.
+      outcome = await (this.hasSchemas ? this.schemas.create(scope.schema, send) : send('SELECT 1'))
+      if (!this.hasSchemas && outcome.kind !== 'unknown') return
       if (isSuccess(outcome)) return this.findHome(scope, node)
       if (outcome.kind === 'error') break
       // Only a new start of the server helps, and whoever calls decides how long to wait for one.

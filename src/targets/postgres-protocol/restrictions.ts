@@ -6,6 +6,8 @@ export interface EndpointRestrictions {
   readonly user: string
   /** The endpoint's error when a schema was to be created. */
   readonly noSchema: Failure | undefined
+  /** Whether it has created the schema in spite of that error. */
+  readonly isCreated: boolean
   /** Whether it had no room for a connection of goldeneye's own beside the others. */
   readonly isNarrow: boolean
 }
@@ -15,8 +17,13 @@ export function restrictionsOf(seen: EndpointRestrictions): readonly string[] {
   return [...(seen.noSchema ? [withoutSchema(seen, seen.noSchema)] : []), ...narrow(seen)]
 }
 
-function withoutSchema({ address, user }: EndpointRestrictions, refusal: Failure): string {
+function withoutSchema(
+  { address, user, isCreated }: EndpointRestrictions,
+  refusal: Failure,
+): string {
   const reason = refusal.message.replace(/\s*\n.*/s, '').replace(/\.$/, '')
+  if (isCreated)
+    return `${address} creates a schema and answers with an error (${reason}), so only what creates nothing is run; mend that to run the rest`
   const [what, help] = isDiskFull(refusal)
     ? [`the disk of ${address} is full`, 'make room there']
     : [
