@@ -1,5 +1,6 @@
 import type { LostConnection } from '../execute/execute.js'
 import { isOutage } from '../judge/outage.js'
+import { clipLine } from '../model/clip.js'
 import { TargetLost } from '../model/errors.js'
 import type { History } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'
@@ -21,6 +22,8 @@ const SURVIVED_ENOUGH = 3
 /** When a statement was not answered this often in a run, that is a finding, even if it is answered when it is run again. */
 const LOST_OFTEN = 3
 
+const SENT_LENGTH_MAX = 200
+
 /** Called before anything else is done about a lost connection, because the server may never come back. */
 type WriteDown = (
   seen: Pick<CaseDifference, 'oracle' | 'mismatch'>,
@@ -28,10 +31,17 @@ type WriteDown = (
   from: CaseId,
 ) => void
 
+interface Loss {
+  readonly lost: LostConnection
+  readonly from: CaseId
+}
+
 /** The statements that the subject never answered: of the cases, and those that goldeneye sends for itself. */
 export class Losses {
   private from: CaseId = { workload: '', seed: '', index: 0 }
-  private waiting: { readonly lost: LostConnection; readonly from: CaseId }[] = []
+  private waiting: Loss[] = []
+  /** The latest one that was taken for the end of a session only, and how many the subject had survived by then. */
+  private harmless: (Loss & { readonly survived: number }) | undefined
   /** By the text of a statement: how often it was not answered. */
   private readonly times = new Map<string, number>()
   /** A race in the server hits another statement each time, so hangs are counted together. */
@@ -64,11 +74,9 @@ export class Losses {
   }
 
   /** Whether the subject has answered since this statement. Then the statement is not why it is lost. */
-  private isOutlived({ difference }: WaitingDifference): boolean {
-    const { evidence, mismatch } = difference
-    // Statements of goldeneye's own have no time.
-    const { completedNs = 0n } = evidence.subject.records[mismatch.stepIndex ?? -1] ?? {}
-    return isSurvived(difference) || (completedNs > 0n && completedNs < this.reachedNs)
+  private isOutlived(waiting: WaitingDifference): boolean {
+    const completedNs = completedNsOf(waiting)
+    return isSurvived(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
   }
 
   add(lost: LostConnection, from = this.from): void {
@@ -78,7 +86,10 @@ export class Losses {
     const text = lostStatement(lost)
     this.times.set(text, (this.times.get(text) ?? 0) + 1)
     // Where statements end sessions and no process, the differences of the case have them.
-    if (this.areSurvived) return
+    if (subject instanceof PatientTarget && areSurvived(subject)) {
+      this.harmless = { lost, from, survived: subject.survived }
+      return
+    }
     this.written.add(text)
     this.waiting.push({ lost, from })
     this.writeDown({ oracle: unanswered, mismatch: lossMismatch(lost, profile) }, text, from)
@@ -115,7 +126,9 @@ export class Losses {
   ): Promise<readonly WaitingDifference[]> {
     this.hangs += seen.filter(({ key, known }) => key.kind === 'hang' && !known).length
     const texts = new Set(seen.map(({ mismatch, evidence }) => culprit(mismatch, evidence.plan)))
-    const open = this.waiting.splice(0).filter(({ lost }) => !texts.has(lostStatement(lost)))
+    const isOpen = ({ lost }: Loss) => !texts.has(lostStatement(lost))
+    if (this.harmless && !isOpen(this.harmless)) this.harmless = undefined
+    const open = [...this.waiting.splice(0), ...this.fatal()].filter(isOpen)
     if (seen.some(({ mismatch }) => isOutage(mismatch))) return []
     const found: WaitingDifference[] = []
     for (const { lost, from } of open) found.push(...(await this.found(lost, from, settings)))
@@ -135,17 +148,27 @@ export class Losses {
       .filter(({ difference }) => isSureAtOnce(difference.mismatch))
       .map((waiting) => {
         const isLast = interrupted.includes(waiting) || !this.isOutlived(waiting)
-        const observed = observedText(waiting.difference.mismatch, because, isLast)
-        return { waiting, observed, isFatal: isLast && because instanceof TargetLost }
+        const isFatal = isLast && because instanceof TargetLost
+        const seen = observedText(waiting.difference.mismatch, because, isLast)
+        return { waiting, observed: isFatal ? seen + this.sentBefore(waiting) : seen, isFatal }
       })
       .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
   }
 
-  /** Whether the subject stays reachable when it loses a connection. */
-  private get areSurvived(): boolean {
+  /** A statement of goldeneye's own seldom ends a server. The one before it, of a plan, is the better lead. */
+  private sentBefore(waiting: WaitingDifference): string {
     const { subject } = this.sides
-    if (!(subject instanceof PatientTarget)) return false
-    return subject.survived >= SURVIVED_ENOUGH && !subject.hasBeenAway
+    const sent = subject instanceof PatientTarget && isOwn(waiting) && subject.lastSent
+    if (!sent) return ''
+    return `; this is goldeneye's own statement, and the last one of a case was (${sent.delivery}) ${clipLine(sent.sql, SENT_LENGTH_MAX)}`
+  }
+
+  /** The loss that seemed harmless, if the subject has not been reachable after it. No case has it where an investigation sent it. */
+  private fatal(): readonly Loss[] {
+    const { harmless, sides } = this
+    if (!(sides.subject instanceof PatientTarget) || !sides.subject.hasBeenAway) return []
+    this.harmless = undefined
+    return harmless?.survived === sides.subject.survived ? [harmless] : []
   }
 
   private async found(
@@ -157,6 +180,20 @@ export class Losses {
     const { all } = differencesIn(trial, this.sides.profile, this.known)
     return all.map((difference) => ({ difference, others: all, trial, from }))
   }
+}
+
+function completedNsOf({ difference: { evidence, mismatch } }: WaitingDifference): bigint {
+  return evidence.subject.records[mismatch.stepIndex ?? -1]?.completedNs ?? 0n
+}
+
+/** Statements of goldeneye's own have no time. */
+function isOwn(waiting: WaitingDifference): boolean {
+  return waiting.difference.mismatch.stepIndex !== undefined && completedNsOf(waiting) === 0n
+}
+
+/** Whether the subject stays reachable when it loses a connection. */
+function areSurvived({ survived, hasBeenAway }: PatientTarget): boolean {
+  return survived >= SURVIVED_ENOUGH && !hasBeenAway
 }
 
 /** What was seen, and what has happened since. It claims no more than that. */

@@ -65,7 +65,7 @@ export function remarksOf(
     ['Versions', [versionsText(summary)], ''],
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
-    ['Lost', summary.lost.map((one) => `${one.target} is lost: ${one.reason}`), '! ', 'info'],
+    ['Lost', summary.lost.map(lostText), '! ', 'info'],
     ['Mismatches that were not followed up', leftOpenTexts(summary), '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
     ['Same cause', summary.groups.map(groupText), ''],
@@ -205,4 +205,11 @@ export function doubtLines(
   const rest = sum(all.slice(reasonsMax), ({ count }) => count)
   const others = plural(all.length - reasonsMax, 'other reason')
   return rest > 0 ? [...lines, `${formatCount(rest)} for ${others}, all in report.json`] : lines
+}
+
+function lostText({ target, reason }: RunSummary['lost'][number]): string {
+  const next = target.includes('://')
+    ? '; with --restart COMMAND, a run starts it again and goes on'
+    : ''
+  return `${target} is lost: ${reason}${next}`
 }

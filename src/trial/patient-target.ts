@@ -1,4 +1,5 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
+import type { Statement } from '../model/statement.js'
 import type { Scope, Session, Target } from '../model/target.js'
 import { AnswerTimes, isAnswer } from './answer-times.js'
 
@@ -36,6 +37,8 @@ export class PatientTarget implements Target {
   survived = 0
   /** Whether the target was ever unreachable when a case began. */
   hasBeenAway = false
+  /** The latest statement of a plan. A server may answer it and end a moment later. */
+  lastSent: Statement | undefined
   private readonly times: AnswerTimes
 
   constructor(
@@ -90,7 +93,10 @@ export class PatientTarget implements Target {
 
   async open(...where: Parameters<Target['open']>) {
     const session = await this.times.asked(this.target.open(...where))
-    return withSend(session, (statement, limits) => this.times.send(session, statement, limits))
+    return withSend(session, (statement, limits) => {
+      this.lastSent = statement
+      return this.times.send(session, statement, limits)
+    })
   }
 
   /** Undefined where the target has no such attempts. Their sessions measure waits, so they keep the whole time limit. */
