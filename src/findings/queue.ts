@@ -1,4 +1,4 @@
-import { gravityOf, MAY_WAIT } from '../model/gravity.js'
+import { gravityIn, MAY_WAIT } from '../model/gravity.js'
 import type { CaseId } from '../model/plan.js'
 import { QUESTIONS } from '../report/case-tables.js'
 import type { Trial } from '../trial/trial.js'
@@ -92,7 +92,7 @@ function symptomIn({ difference: { key }, from }: WaitingDifference): string {
 
 function gravity({ difference: { key } }: WaitingDifference): number {
   // The wrong rows of a write say more than its count.
-  return gravityOf(key.kind) + (key.kind === 'affected-rows' ? 1 / 4 : 0)
+  return gravityIn(key.oracle, key.kind) + (key.kind === 'affected-rows' ? 1 / 4 : 0)
 }
 
 function sizeOf({ difference: { mismatch, key } }: WaitingDifference): number {

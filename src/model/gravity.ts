@@ -16,6 +16,11 @@ export function gravityOf(kind: string): number {
   return at < 0 ? CLASSES.length : at
 }
 
+/** The gravity of its kind. The tag that `commit-protocol` judges tells a client that rows are committed which are lost. */
+export function gravityIn(oracle: string, kind: string): number {
+  return gravityOf(oracle === 'commit-protocol' && kind === 'tag' ? 'lost-commit' : kind)
+}
+
 /** Whether rows are lost, or their values, their number or their order is wrong. */
 export function isOfRows(kind: string): boolean {
   return gravityOf(kind) <= gravityOf('value')

@@ -1,4 +1,4 @@
-import { gravityOf } from '../model/gravity.js'
+import { gravityIn } from '../model/gravity.js'
 import { isOfOneValue, type StatementForm } from '../sql/one-value.js'
 import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
 
@@ -65,7 +65,9 @@ export function acceptedWith(
 ): readonly FindingSummary[] {
   return all.filter(
     (one) =>
-      one.cause === first.id && one.status !== 'unconfirmed' && gravityIn(one) >= gravityIn(first),
+      one.cause === first.id &&
+      one.status !== 'unconfirmed' &&
+      findingGravity(one) >= findingGravity(first),
   )
 }
 
@@ -109,7 +111,9 @@ export function groupFindings(events: readonly RunEvent[]) {
       byId.set(first.id, { ...first, shows: [...first.shows, waysOf(sighting)] })
   }
   // A cause is as grave as the gravest finding that it explains.
-  const gravest = [...byId.values()].toSorted((one, other) => gravityIn(one) - gravityIn(other))
+  const gravest = [...byId.values()].toSorted(
+    (one, other) => findingGravity(one) - findingGravity(other),
+  )
   const all = [...new Set(gravest.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
   // What makes the run fail comes first, the gravest before the others.
   const findings = [...all.filter(isCounted), ...all.filter((one) => !isCounted(one))]
@@ -122,8 +126,8 @@ export function waysOf(seen: StatementForm & { readonly shows: string }): string
   return /: | became /.test(shows) || !isOfOneValue(seen) ? shows : `${types.join()}: ${shows}`
 }
 
-function gravityIn({ mismatch }: FindingSummary): number {
-  return gravityOf(mismatch.mismatch)
+export function findingGravity({ oracle, mismatch }: FindingSummary): number {
+  return gravityIn(oracle, mismatch.mismatch)
 }
 
 function uniqueCases(all: readonly Occurrence[]): readonly Occurrence[] {

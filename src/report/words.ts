@@ -1,7 +1,6 @@
 import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
 import { clip } from '../model/clip.js'
-import { gravityOf } from '../model/gravity.js'
 import { groupBy } from '../model/group-by.js'
 import { shellWord } from '../model/shell-word.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
@@ -20,6 +19,7 @@ import {
   elsewhereText,
   type FindingGroup,
   type FindingSummary,
+  findingGravity,
   isCounted,
   type Occurrence,
 } from './findings.js'
@@ -124,9 +124,10 @@ export function graverTexts(
   findings: readonly FindingSummary[],
   causes = findings,
 ): readonly string[] {
-  const gravity = ({ mismatch }: FindingSummary) => gravityOf(mismatch.mismatch)
   return causes.filter(isCounted).flatMap((first) => {
-    const graver = findings.find((one) => one.cause === first.id && gravity(one) < gravity(first))
+    const graver = findings.find(
+      (one) => one.cause === first.id && findingGravity(one) < findingGravity(first),
+    )
     return graver
       ? `${first.id} also shows as something graver, ${graver.id}: ${titleOf(graver)}`
       : []
