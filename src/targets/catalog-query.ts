@@ -24,8 +24,9 @@ function inScope(schema: string): string {
 
 /**
  * One query for every object that a plan made in its scope, by DuckDB's catalog functions: kind, database, schema, name
- * and definition. No oids, no paths, no estimates; views by their text, because their columns are bound lazily. A table
- * has a row for each column and constraint: to put them together here costs a third of what DuckDB needs to plan it.
+ * and definition. No oids, no paths, no estimates, and no DEFAULT NULL, which DuckLake gives every column; views by their
+ * text, because their columns are bound lazily. A table has a row for each column and constraint: to put them together
+ * here costs a third of what DuckDB needs to plan it.
  */
 export function catalogQuery(schema: string): string {
   const where = `WHERE ${inScope(schema)}`
@@ -43,7 +44,7 @@ UNION ALL
 SELECT 'columns', database_name, schema_name, table_name,
   concat_ws(chr(31), lpad(column_index::VARCHAR, 9, '0'), column_name, data_type, concat_ws(' ',
     CASE WHEN is_nullable THEN 'NULL' ELSE 'NOT NULL' END,
-    'DEFAULT ' || column_default, 'COMMENT ' || comment::VARCHAR))
+    'DEFAULT ' || nullif(column_default, 'NULL'), 'COMMENT ' || comment::VARCHAR))
 FROM duckdb_columns() ${where} AND NOT internal
 UNION ALL
 SELECT 'constraints', database_name, schema_name, table_name,
