@@ -62,7 +62,7 @@ function unreadableText(
   const needs = sighting.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
   const sent = `${right} is sent as ${clip(text, SENT_LENGTH_MAX) || 'an empty text'}${needs}`
   if (reads?.startsWith('oid '))
-    return `a value of type ${types} is described as ${pgNameOf(reads) ?? reads}, and is not in the binary format of that type: ${sent}`
+    return `a value of type ${types} is not in the binary format of its OID: as ${pgNameOf(reads) ?? reads}, ${sent}`
   // Only where a client was seen to misread such a text is that claimed.
   const said = text === right ? `${text} is not PostgreSQL's spelling${needs}` : sent
   if (reads) return `clients misread values of type ${types}: ${said} (${reads})`

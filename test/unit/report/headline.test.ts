@@ -122,7 +122,7 @@ test('binary bytes that do not fit the described type are not blamed on the text
     '([1]) became (not INTEGER[] (oid 25): bytes 000000010000000000000017000000010000)'
   const sighting = { types: ['INTEGER[]'], shows: 'INTEGER in LIST: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    'a value of type INTEGER[] is described as text, and is not in the binary format of that type: [1] is sent as bytes 000000010000000000000017000000010000',
+    'a value of type INTEGER[] is not in the binary format of its OID: as text, [1] is sent as bytes 000000010000000000000017000000010000',
   )
 })
 
