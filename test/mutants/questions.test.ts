@@ -54,6 +54,8 @@ test.each<[MutantName, string]>([
   ['lost-race-answered-ok', 'UPDATE t SET i = 3'],
   ['lost-race-answered-ok', 'SELECT i FROM u'],
   ['failed-batch-keeps-beginning', 'UPDATE t SET i = 3'],
+  ['pipelined-execute-lost', 'SELECT 1; SELECT 2; SELECT 3'],
+  ['failed-batch-keeps-beginning', '(i) VALUES (2)'],
   ['any-value-of-another-group', 'any_value(i)'],
   ['aborted-commit-keeps', '(i) VALUES (2)'],
   ['aborted-commit-says-commit', '(i) VALUES (2)'],
