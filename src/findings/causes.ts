@@ -78,6 +78,10 @@ export class Causes {
   private readonly rules = new Map<string, { readonly id: string; readonly needs: Features }[]>()
   private readonly inARow = new Map<string, { readonly id: string; readonly times: number }>()
 
+  get isEmpty(): boolean {
+    return this.rules.size === 0
+  }
+
   /**
    * The id of the finding that explains a difference as it was seen; undefined where nobody knows. With `isNarrow`, a cause does
    * not reach to other types and tags than it was seen with.
@@ -128,15 +132,20 @@ export class Causes {
       return id
     }
     const traits = traitsOf(finding, key)
-    const alike = alikeOf(first)
     const same = this.sameAs(traits)
     const upstream = same === undefined && !diagnosis ? this.behind(traits, first) : undefined
     const id = same ?? upstream ?? finding.id
     const isCounted = upstream === undefined && !isUnsent(finding.case.plan, key)
-    const isUsual = this.count(alike, id, isCounted) >= SAME_IN_A_ROW
-    this.explain(id, [formOf(first), first.kind !== 'value' && mannerOf(first), isUsual && alike])
+    this.addForm(id, first, isCounted)
     this.explainByCase(id, traits, upstream !== undefined)
     return id
+  }
+
+  /** Lets a cause explain a difference as it was seen, before anything was reduced. */
+  addForm(id: string, key: DifferenceKey, isCounted = true): void {
+    const alike = alikeOf(key)
+    const isUsual = this.count(alike, id, isCounted) >= SAME_IN_A_ROW
+    this.explain(id, [formOf(key), key.kind !== 'value' && mannerOf(key), isUsual && alike])
   }
 
   /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */

@@ -330,6 +330,7 @@ export class Findings {
         return like && this.causeOf(like)
       },
       again: (cause) => this.again(cause, waiting, true),
+      also: (cause) => this.also(cause, waiting),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
       tell: (cause, told) => this.record.finding(told, cause, waiting),
       conclude: (result) => this.conclude(waiting, result),
@@ -339,6 +340,13 @@ export class Findings {
     const name = options.isFile ? '' : `${from.workload} #${from.index}: `
     const tell = (phase: string) => options.tell?.(`${name}${phase}`)
     return new Investigator(waiting, place, { ...options, settings, tell }).run()
+  }
+
+  private also(cause: Cause, waiting: WaitingDifference): void {
+    const { key } = waiting.difference
+    if (typeof cause !== 'string') this.options.known.learn(key, cause)
+    else if (this.ids.has(cause)) this.causes.addForm(cause, key)
+    this.again(cause, waiting)
   }
 
   /** Logs the wrong rows after a wrong write, and the wrong end state, under their cause, so that `known add` accepts these answers, too. */

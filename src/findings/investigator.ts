@@ -10,7 +10,7 @@ import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
 import { imitatedFault } from './attribution/diagnosis.js'
 import type { Causes } from './causes.js'
-import type { CaseDifference } from './differences.js'
+import { type CaseDifference, differencesIn } from './differences.js'
 import { WriteKind } from './identity/write-kind.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
 import {
@@ -21,6 +21,7 @@ import {
   withShortTimeout,
 } from './investigate/investigate.js'
 import { interleaved, oneAfterAnother, type Replay } from './investigate/lockstep.js'
+import { literalsOf, wayOf } from './investigate/repro-templates.js'
 import {
   asStale,
   STALENESSES,
@@ -70,8 +71,10 @@ export interface InvestigatorPlace {
   readonly counts: (cause: Cause) => boolean
   /** Looks into a difference of a further trial out of turn. */
   readonly lookInto: (difference: CaseDifference) => Promise<Cause | undefined>
-  /** Counts the difference with its cause. */
+  /** Counts the difference as a consequence of its cause. */
   readonly again: (cause: Cause) => void
+  /** Counts the difference as another form of its cause, which explains that form from now on. */
+  readonly also: (cause: Cause) => void
   /** Counts the wrong rows of a trial, from a step on, with the cause that has left them. */
   readonly follows: (cause: Cause, trial: Trial, fromStep: number) => void
   /** Reports the difference as it was seen, beside its cause. */
@@ -99,6 +102,11 @@ export class Investigator {
   async run(): Promise<Cause | undefined> {
     const { place, found } = this
     if (found.trial.evidence.concurrent) return this.ofClients()
+    const ofLiteral = await this.reached(() => this.literalCause())
+    if (ofLiteral) {
+      place.also(ofLiteral)
+      return ofLiteral
+    }
     const diagnosed = await this.reached(() => this.diagnosedCause())
     if (diagnosed) {
       place.again(diagnosed)
@@ -169,6 +177,21 @@ export class Investigator {
   private get found() {
     const { difference, trial } = this.waiting
     return { trial, oracle: difference.oracle, mismatch: difference.mismatch }
+  }
+
+  /** The known cause of a wrong value that is as wrong when it is only selected. Then nothing is confirmed or reduced. */
+  private async literalCause(): Promise<Cause | undefined> {
+    const { causes, known, sides, explaining } = this.place
+    const { found } = this
+    if (found.mismatch.mismatch !== 'value' || (causes.isEmpty && known.isEmpty)) return undefined
+    const literals = literalsOf(found, sides.profile)
+    if (literals.steps.length === 0) return undefined
+    const trial = await this.tried(literals)
+    const wanted = wayOf(found, sides.profile)
+    const same = differencesIn(trial, sides.profile, known).all.find(
+      (one) => wayOf({ ...one, trial }, sides.profile) === wanted,
+    )
+    return same && explaining(same)
   }
 
   /** A known cause with whose fault the reference gives the same wrong answer. Then the case need not be reduced. */

@@ -206,13 +206,17 @@ const AFTER_FAULT = /^\S+ after /
 
 export const BETWEEN_SESSIONS = 'wrong rows that need two sessions'
 
+/** An element of a list; not the text 'NULL', JSON's null, or a field that a reduction has left. */
+const NULL_INSIDE = /(?<=\[|, )null(?=[,\]])/
+
 /** Values that take code of their own, in any type that has them and inside of any list. */
 function specialValuesOf(plan: Plan, key: DifferenceKey): readonly Look[] {
   if (key.kind !== 'value' || !selectsValue(plan, key)) return []
   const { sql = '' } = statementsOf(plan)[0] ?? {}
   const quoted = sql.slice(sql.indexOf("'") + 1, sql.lastIndexOf("'") + 1).toLowerCase()
   // A list that was not reduced may have a NULL beside the value that matters.
-  const words = quoted.match(/\b(?:inf|infinity|nan|24:00:00)\b/g) ?? quoted.match(/\bnull\b/) ?? []
+  const words =
+    quoted.match(/\b(?:inf|infinity|nan|24:00:00)\b/g) ?? quoted.match(NULL_INSIDE) ?? []
   return words.map((word) => `the value ${word}`)
 }
 

@@ -200,7 +200,9 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   if (isUnquoted({ reference, subject }, type)) return UNQUOTED
   const ofElements = isTextual(type) && mannerOfElements({ reference, subject })
   if (ofElements) return ofElements
-  const text = unreadable(subject ?? '', type)
+  // What a server sends for NULL is unreadable in most types, and another value in a string.
+  const text =
+    unreadable(subject ?? '', type) ?? (reference === null && subject ? subject : undefined)
   if (RAW.test(text ?? '')) return RAW_BYTES
   // Nested values as JSON or as DuckDB prints them, whatever is inside.
   if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return 'JSON'

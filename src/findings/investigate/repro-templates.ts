@@ -2,7 +2,7 @@ import type { Evidence } from '../../model/history.js'
 import { aloneIn, type Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Statement } from '../../model/statement.js'
-import type { Mismatch } from '../../model/verdict.js'
+import { type Mismatch, mismatchesIn } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
@@ -55,33 +55,49 @@ export async function tryTemplates(
 ): Promise<TemplateSearchResult> {
   const wanted = wayOf(found, profile)
   let executions = 0
-  const plans = simplestPlans(found, profile.types, isFlaky)
-  // The whole value in its own delivery comes last and nearly always shows it. Without it, a slow server leaves a wide row.
-  const surest = found.mismatch.mismatch === 'value' && plans.at(-1)
-  const inPlace = plans.filter(({ steps }) => steps.length > 1)
-  for (const [at, plan] of plans.entries()) {
-    if (shouldStop() && plan !== surest) continue
-    if (plan === inPlace[0]) {
+  for (const plans of simplestPlans(found, profile.types, isFlaky)) {
+    // The whole value in its own delivery comes last and nearly always shows it. Without it, a slow server leaves a wide row.
+    const surest = found.mismatch.mismatch === 'value' && plans.at(-1)
+    // Each answer that does not come costs a time limit or a restart, so a short plan is not sent twice.
+    const isDear = isUnanswered(found.mismatch) && plans[0]?.steps.length === 1
+    const isJoined = plans.length > 2 && !isDear && !shouldStop()
+    executions += Number(isJoined)
+    const right = isJoined ? await unlessCutShort(() => countRight(plans, run)) : 0
+    for (const [at, plan] of plans.entries()) {
+      if (at < (right ?? Infinity) || (shouldStop() && plan !== surest)) continue
       executions += 1
-      if (!(await unlessCutShort(() => isAnyWrong(plan, inPlace, run)))) break
+      const trial = await unlessCutShort(() => run(plan))
+      if (!trial) return { shown: undefined, executions }
+      const shown = mismatchesOf(trial)
+        .map((one) => ({ trial, ...one }))
+        .find((one) => wayOf(one, profile) === wanted)
+      if (shown) return { shown, executions, tries: at - plans.indexOf(plan) + 1 }
     }
-    executions += 1
-    const trial = await unlessCutShort(() => run(plan))
-    if (!trial) break
-    const shown = mismatchesOf(trial)
-      .map((one) => ({ trial, ...one }))
-      .find((one) => wayOf(one, profile) === wanted)
-    if (shown) return { shown, executions, tries: at - plans.indexOf(plan) + 1 }
   }
   return { shown: undefined, executions }
 }
 
-/** These plans differ only in their last query. Each costs a run of the whole case, so one run with all the queries comes first. */
-async function isAnyWrong(first: Plan, all: readonly Plan[], run: TemplateSearch['run']) {
-  const before = first.steps.slice(0, -1)
-  const steps = [...before, ...all.flatMap((one) => one.steps.slice(-1))]
-  const shown = mismatchesOf(await run({ ...first, steps }))
-  return shown.some(({ mismatch }) => (mismatch.stepIndex ?? -1) >= before.length)
+/** How many plans come before the first that is answered wrongly. One run shows that, and most of a run is its new connection. */
+async function countRight(plans: readonly Plan[], run: TemplateSearch['run']): Promise<number> {
+  const all = joined(plans)
+  const { verdicts } = await run(all)
+  const before = all.steps.length - plans.length
+  const wrong = verdicts
+    .flatMap(({ verdict }) => mismatchesIn(verdict))
+    .map(({ stepIndex = -1 }) => stepIndex - before)
+  return Math.min(plans.length, ...wrong.filter((at) => at >= 0))
+}
+
+/** One plan with the last queries of all these, which differ in nothing else. */
+function joined(plans: readonly Plan[]): Plan {
+  const [first = NO_NAMES] = plans
+  const last = plans.flatMap(({ steps }) => steps.slice(-1))
+  return { ...first, steps: [...first.steps.slice(0, -1), ...last] }
+}
+
+/** The queries that only select a wrong value or a part of it, as one plan. */
+export function literalsOf(found: FoundMismatch, { types }: Profile): Plan {
+  return joined(simplestPlans(found, types, false)[0] ?? [])
 }
 
 /** What must be equal for two different statements to show the same mismatch. */
@@ -110,13 +126,13 @@ function errorsAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch
 
 /**
  * The simple plans in the order in which they are tried: queries for single values as simple queries, the same with the
- * original delivery, plain queries alone, and plain queries in place of the statement.
+ * original delivery, and plain queries alone. A second list has the plain queries in place of the statement.
  */
 function simplestPlans(
   { trial, mismatch }: FoundMismatch,
   types: Profile['types'],
   isFlaky: boolean,
-): readonly Plan[] {
+): readonly (readonly Plan[])[] {
   const { plan } = trial.evidence
   const { stepIndex = -1 } = mismatch
   const step = plan.steps[stepIndex]
@@ -129,7 +145,7 @@ function simplestPlans(
   // A race in the server hangs any query at times, and would be blamed on some value. Runs that are answered cost little.
   const times = mismatch.mismatch === 'hang' ? FLAKY_RUNS : 0
   const often = Array<Plan>(times).fill(alone({ ...sent, sql: 'SELECT 1' }))
-  if (isFlaky && isUnanswered(mismatch)) return often
+  if (isFlaky && isUnanswered(mismatch)) return [often]
   literals.unshift(...often)
   // What is never answered is not reduced any further. An endpoint may have no extended protocol at all, or ignore a Flush.
   if (isUnanswered(mismatch) && sent.delivery !== 'simple' && sent.delivery !== 'copy') {
@@ -139,14 +155,14 @@ function simplestPlans(
       literals.unshift(alone({ ...one, wire: { messages } }))
     literals.unshift(alone(one))
   }
-  if (statementKind(step.statement.sql) !== 'SELECT') return literals
-  if (mismatch.mismatch === 'value') return literals
+  if (statementKind(step.statement.sql) !== 'SELECT' || mismatch.mismatch === 'value')
+    return [literals]
   const plain = PLAIN_QUERIES.map((sql): Statement => ({ ...sent, sql }))
   const inPlace = plain.map((statement) => ({
     ...plan,
     steps: plan.steps.slice(0, stepIndex + 1).with(stepIndex, { ...step, statement }),
   }))
-  return [...literals, ...plain.map(alone), ...(stepIndex > 0 && !isFlaky ? inPlace : [])]
+  return [[...literals, ...plain.map(alone)], stepIndex > 0 && !isFlaky ? inPlace : []]
 }
 
 const PLAINLY: Omit<Statement, 'sql'> = { params: [], delivery: 'simple' }

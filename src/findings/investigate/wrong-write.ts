@@ -3,9 +3,10 @@ import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
-import type { Plan, Step } from '../../model/plan.js'
+import { type Plan, type Step, statementsOf } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
+import { isRead } from '../../sql/statement-kind.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { asRepeated, mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
 import type { WriteKind } from '../identity/write-kind.js'
@@ -44,6 +45,7 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   // In a flaky case the write is there by chance.
   if (status !== 'confirmed' || !isOfRows(mismatch.mismatch) || trial.evidence.concurrent)
     return finding
+  if (statementsOf(finding.case.plan).every(({ sql }) => isRead(sql))) return finding
   const write = await unlessCutShort(() => firstWrongWrite(finding, search))
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
   const { attribution } = finding

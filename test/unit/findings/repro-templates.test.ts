@@ -4,7 +4,7 @@ import { literalQueries } from '../../../src/findings/investigate/literal-repro.
 import { tryTemplates } from '../../../src/findings/investigate/repro-templates.js'
 import type { Evidence, History } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
-import type { Plan } from '../../../src/model/plan.js'
+import { type Plan, statementsOf } from '../../../src/model/plan.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
 import { lab } from '../../../src/targets/profile/lab.js'
@@ -168,11 +168,12 @@ test('a fault of every query shows in a plain one, in the place of the culprit w
 
 test.each([
   ['only its own query is wrong', /FROM t/, undefined, 1],
-  ['a plain query is wrong after them', /FROM t|range\(3/, 2, 6],
+  ['a plain query is wrong after them', /FROM t|range\(3/, 2, 2],
 ])('the earlier steps are run once for all plain queries: %s', async (_, wrong, steps, times) => {
   const error: Outcome = { kind: 'error', errorClass: 'internal', message: 'm' }
+  const isBegun = (plan: Plan) => statementsOf(plan)[0]?.sql === 'BEGIN'
   const trialOf = (plan: Plan) =>
-    judged(evidenceOf(plan, ({ sql }) => [DONE, plan.steps[1] && wrong.test(sql) ? error : DONE]))
+    judged(evidenceOf(plan, ({ sql }) => [DONE, isBegun(plan) && wrong.test(sql) ? error : DONE]))
   const trial = trialOf(planOf(statement('BEGIN'), statement('SELECT a FROM t')))
   const found = mismatchOf(trial)
   if (!found) throw new Error('the case shows nothing')
@@ -183,7 +184,7 @@ test.each([
   }
   const { shown } = await tryTemplates({ trial, ...found }, lab, { run })
   expect(shown?.trial.evidence.plan.steps.length).toBe(steps)
-  expect(ran.filter((plan) => plan.steps.length > 1)).toHaveLength(times)
+  expect(ran.filter(isBegun)).toHaveLength(times)
 })
 
 test('a message that breaks at text beyond ASCII shows with the plainest such text', async () => {

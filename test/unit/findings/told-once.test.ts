@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
@@ -156,4 +157,64 @@ test('a SET without effect is one cause of a wrong type and a wrong value', asyn
   const ignores = mistakenTarget(two.honest, (sql) => sql.replace(/true/, 'false'))
   const text = 'SET integer_division = true;\nSELECT 7 / 2;'
   expect((await lookedInto(text, HONEST, ignores)).causes).toBe(1)
+})
+
+/** The statements that the subject gets while the differences of a text are looked into. */
+async function sentFor(text: string, lie: Lie) {
+  const sent: string[] = []
+  const counting: Lie = (sql) => void sent.push(sql)
+  return { ...(await lookedInto(text, together(counting, lie))), sent }
+}
+
+test('a value whose literal shows a known cause is neither confirmed nor reduced', async () => {
+  const lie = together(
+    ...['TIMESTAMP', 'TIMESTAMP WITH TIME ZONE'].map((type) =>
+      wrongCells(type, (cell) => (cell.includes('BC') ? `not ${type}: a ${type}` : cell)),
+    ),
+  )
+  const first = "SELECT '0044-03-15 (BC)'::TIMESTAMP;"
+  const second = "SELECT 'beside', '0044-03-15 (BC)'::TIMESTAMPTZ;"
+  const [alone, both] = [await sentFor(first, lie), await sentFor(`${first}\n${second}`, lie)]
+  expect(both.cases).toEqual(alone.cases)
+  expect(both.sent.filter((sql) => sql.includes('beside'))).toHaveLength(1)
+})
+
+test('the text that a server sends for NULL is one cause, in a number and in a string', async () => {
+  const lie: Lie = (_sql, one) => {
+    if (one.kind !== 'rows') return undefined
+    const [{ type } = {}] = one.columns
+    const nil = type?.kind === 'duckdb' && type.name === 'VARCHAR' ? '<nil>' : 'not INTEGER: <nil>'
+    return { ...one, rows: one.rows.map((row) => row.map((cell) => cell ?? nil)) }
+  }
+  expect((await lookedInto('SELECT NULL::INTEGER; SELECT NULL::VARCHAR;', lie)).causes).toBe(1)
+})
+
+test("JSON's null and the text NULL in a list are no common cause", async () => {
+  const lie = together(
+    wrongCells('JSON', (cell) => (cell === 'null' ? null : cell)),
+    wrongCells('VARCHAR[]', (cell) => cell.replace('"NULL"', '"nothing"')),
+  )
+  const text = "SELECT 'null'::JSON; SELECT ['NULL'];"
+  expect((await lookedInto(text, lie)).causes).toBe(2)
+})
+
+test('a failed transaction that is answered as committed is looked into before a wrong value', async () => {
+  const text = `SELECT DATE '2000-01-01'; BEGIN; SELECT error('no'); COMMIT;`
+  const lie = together(
+    wrongCells('DATE', () => '1999-01-01'),
+    (sql, one) => (sql === 'COMMIT' && one.kind === 'done' ? { ...one, tag: 'COMMIT' } : undefined),
+  )
+  const { cases } = await lookedInto(text, lie, undefined, [commitProtocol, differential])
+  expect(cases.map((one) => one.endsWith('COMMIT'))).toEqual([true, false])
+})
+
+test.each([
+  ['NULL', 0],
+  ["'NULL'", 1],
+])('a column that gets DEFAULT %s makes %i findings', async (value, count) => {
+  const adding = mistakenTarget(two.honest, (sql) =>
+    sql.replace(/^(CREATE TABLE .*VARCHAR)\)/, `$1 DEFAULT ${value})`),
+  )
+  const { causes } = await lookedInto('CREATE TABLE t (v VARCHAR);', HONEST, adding, [state])
+  expect(causes).toBe(count)
 })
