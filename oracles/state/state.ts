@@ -86,17 +86,30 @@ function compare(
 ): Mismatch | undefined {
   const all = new Set([...left.objects.keys(), ...right.objects.keys()])
   const names = [...all].filter((name) => !moved.has(name)).sort()
-  const firstDifference = names.filter((name) => left.objects.get(name) !== right.objects.get(name))
-  if (firstDifference.length === 0) return undefined
+  const differing = names.filter((name) => left.objects.get(name) !== right.objects.get(name))
+  // The first object names the mismatch. A server that changes the constraints of every table must not hide lost rows by that.
+  const ofRows = differing.filter(
+    (name) => name.startsWith(ROWS) && columnsOf(left, name) === columnsOf(right, name),
+  )
+  const ordered = [...new Set([...ofRows, ...differing])]
+  if (ordered.length === 0) return undefined
   return {
     kind: 'mismatch',
     mismatch,
     stepIndex: undefined,
-    summary: `${firstDifference[0]} differs between ${left.node} and ${right.node}`,
-    reference: describe(left, firstDifference),
-    subject: describe(right, firstDifference),
+    summary: `${ordered[0]} differs between ${left.node} and ${right.node}`,
+    reference: describe(left, ordered),
+    subject: describe(right, ordered),
     ignored: [],
   }
+}
+
+const ROWS = 'rows:'
+
+/** The names and types of a table's columns, without NOT NULL, defaults and comments. Where these differ, so do its rows. */
+function columnsOf({ objects }: StateReport, rows: string): string | undefined {
+  const columns = objects.get(`columns:${rows.slice(ROWS.length)}`)
+  return columns?.replaceAll(/ (?:NOT )?NULL\b.*?(?=, "|$)/gs, '')
 }
 
 function describe(report: StateReport, names: readonly string[]): string {

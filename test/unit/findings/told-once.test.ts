@@ -218,3 +218,13 @@ test.each([
   const { causes } = await lookedInto('CREATE TABLE t (v VARCHAR);', HONEST, adding, [state])
   expect(causes).toBe(count)
 })
+
+test('a server that drops every primary key does not hide a lost row by that', async () => {
+  const text = 'CREATE TABLE t (i INTEGER PRIMARY KEY);\nINSERT INTO t VALUES (1), (7);'
+  const losing = mistakenTarget(two.honest, (sql) =>
+    sql.replace(' PRIMARY KEY', '').replace(', (7)', ''),
+  )
+  const { writes, cases } = await lookedInto(text, HONEST, losing, [state])
+  expect(writes[0]).toContain('the reference has 2 rows, the subject 1')
+  expect(cases[1]).toContain('PRIMARY KEY')
+})
