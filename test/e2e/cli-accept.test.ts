@@ -64,7 +64,7 @@ test(
     }
     const first = await replay(INCREMENTS)
     const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
-    const headline = 'wrong rows are left in t after UPDATE t SET c = c + 1: (1) became (2)'
+    const headline = 'the rows of t are wrong after UPDATE t SET c = c + 1: (1) became (2)'
     expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
     const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
     expect(page).toContain(`<h3>${headline}</h3>`)

@@ -103,7 +103,7 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   const after = afterStep(step && { ...step, text })
   if (write.summary.startsWith('the table '))
     return `${write.summary.replace('table', () => `table ${table}`)}${where}${after}`
-  return `wrong rows are left in ${table}${where}${after}: ${withCounts(write.summary)}`
+  return `the rows of ${table} are wrong${where}${after}: ${withCounts(write.summary)}`
 }
 
 /** Only the beginning of a batch fits into a headline, so the statements before the first write to this table are left out. */

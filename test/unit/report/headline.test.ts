@@ -180,7 +180,7 @@ test('a query that only reads wrong rows is not blamed for them', () => {
   const steps = [UPDATE.text, 'SELECT max(c) FROM t'].map((text) => ({ ...sides, text }))
   const write = { stepIndex: 0, table: '${schema}.t', summary: '(1) became (2)' }
   expect(headline({ mismatch: 'value', stepIndex: 1 }, {}, { steps, write })).toBe(
-    'wrong rows are left in t after UPDATE t SET c = c + 1: (1) became (2)',
+    'the rows of t are wrong after UPDATE t SET c = c + 1: (1) became (2)',
   )
   const left = { stepIndex: 0, table: '${db:m2}.main.t', summary: 'the table is missing' }
   expect(headline({ mismatch: 'state', stepIndex: undefined }, UPDATE, { write: left })).toBe(
@@ -242,7 +242,7 @@ test('a wrong write is named with the way in which it was sent', () => {
   const write = { stepIndex: 0, table: 't', summary: '1 row became 2' }
   const step = { text: 'DELETE FROM t', delivery: 'extended' }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
-    'wrong rows are left in t after DELETE FROM t in the extended protocol: 1 row became 2',
+    'the rows of t are wrong after DELETE FROM t in the extended protocol: 1 row became 2',
   )
 })
 
@@ -252,7 +252,7 @@ test('of a batch, the write to the wrong table is named', () => {
     text: 'CREATE TABLE s.file (i INT); INSERT INTO s.file_stats VALUES (4); DELETE FROM s.file',
   }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
-    'wrong rows are left in s.file after …; DELETE FROM s.file: 1 row became 2',
+    'the rows of s.file are wrong after …; DELETE FROM s.file: 1 row became 2',
   )
 })
 
@@ -438,7 +438,7 @@ test('a statement that fails and still leaves rows is called failed', () => {
   const write = { stepIndex: 0, table: 't', summary: 'the reference has 0 rows, the subject 1' }
   const step = { text: 'INSERT INTO t VALUES (1), (1)', reference: 'error constraint' }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
-    'wrong rows are left in t after a failed INSERT INTO t VALUES (1), (1): 1 row in place of 0',
+    'the rows of t are wrong after a failed INSERT INTO t VALUES (1), (1): 1 row in place of 0',
   )
 })
 
@@ -533,7 +533,7 @@ test('rows that the end of a transaction keeps only after an error say so', () =
     return headline({ mismatch: 'state', stepIndex: undefined }, {}, { steps, write })
   }
   expect([said('error constraint: no'), said('1 row changed')]).toEqual([
-    'wrong rows are left in t after an error and ROLLBACK: 1 row in place of 0',
-    'wrong rows are left in t after ROLLBACK: 1 row in place of 0',
+    'the rows of t are wrong after an error and ROLLBACK: 1 row in place of 0',
+    'the rows of t are wrong after ROLLBACK: 1 row in place of 0',
   ])
 })
