@@ -35,7 +35,7 @@ export function maskDifference(evidence: Evidence, mask: DifferenceMask): readon
   const subject = evidence.subject.records[stepIndex ?? -1]
   if (stepIndex === undefined || !subject) return []
   if (mask.oracle.readsLog) return [withoutReport(evidence, subject, mask.mismatch)]
-  if (mask.oracle.judgesSubjectAlone) return [asOnlyWay(evidence, subject)]
+  if (mask.oracle.judgesSubjectAlone) return [asOnlyWay(evidence, subject, mask.mismatch)]
   if (!reference) return []
   return changesOf(reference, subject, mask).map((pair) => withPair(evidence, stepIndex, pair))
 }
@@ -148,12 +148,13 @@ function withPair(evidence: Evidence, at: number, { reference, subject }: Pair):
 }
 
 /**
- * The evidence in which a step is not compared with other ways to send its statement, and has no protocol violation.
+ * The evidence in which a step is not compared with other ways to send its statement, and has no protocol violation or wrong tag.
  */
-function asOnlyWay(evidence: Evidence, record: StepRecord): Evidence {
+function asOnlyWay(evidence: Evidence, record: StepRecord, { mismatch }: Mismatch): Evidence {
   const { stepIndex, outcomes } = record
   const kept = outcomes.map((outcome): Outcome => {
     if (outcome.kind === 'violation') return { kind: 'done', affected: undefined }
+    if (outcome.kind === 'done' && mismatch === 'tag') return { ...outcome, tag: undefined }
     return outcome.kind === 'error' ? { ...outcome, lacksSqlstate: undefined } : outcome
   })
   const subject = {
