@@ -34,7 +34,9 @@ export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<Open
       // An endpoint may refuse to drop what a run has made, or accept no connection at its end.
       const command = `npx goldeneye clean --subject ${shellWord(spec.name)}`
       if (!isClean)
-        sayOnce(`not all that this run has made could be dropped: ${command} removes what is left`)
+        sayOnce(
+          `this run could not check or finish its cleanup: ${command} removes what may be left`,
+        )
     }
   })
 }

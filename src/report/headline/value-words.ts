@@ -98,8 +98,10 @@ export function reachOf({ mismatch, sighting, shows = [] }: Headlined): string {
   const bare = (type: string) => visible(type.replace(/\(.*\)/s, ''))
   const own = sighting.types.map(bare)
   const others = [...new Set(typesIn(shows).map(bare))].filter((type) => !own.includes(type))
-  const what = sighting.skeleton === 'SELECT ?' ? 'parameters' : 'values'
-  return others.length > 0 ? `; also with ${what} of type ${listed(others, TYPES_LENGTH_MAX)}` : ''
+  // The text of the statement names the type of a literal, and not that of a parameter.
+  if (sighting.skeleton === 'SELECT ?')
+    return `; with parameters of type ${listed([...own, ...others], TYPES_LENGTH_MAX)}`
+  return others.length > 0 ? `; also with values of type ${listed(others, TYPES_LENGTH_MAX)}` : ''
 }
 
 /** `DATE` of `DATE: rounded`. */

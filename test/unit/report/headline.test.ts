@@ -400,7 +400,7 @@ test.each([
 
 test.each([
   ['SELECT VARCHAR::BIT', '; also with values of type DATE, DECIMAL'],
-  ['SELECT ?', '; also with parameters of type DATE, DECIMAL'],
+  ['SELECT ?', '; with parameters of type BIT, DATE, DECIMAL'],
   ['SELECT INTEGER UNION ALL SELECT INTEGER', ''],
 ])('other types follow the statement, and only if it selects one value: %s', (skeleton, reach) => {
   const shows = ['BIT', 'DATE', 'DECIMAL(4,1)', 'DECIMAL(9,4)'].map((type) => `${type}: fewer rows`)
