@@ -3,7 +3,18 @@ import { printConditions, readConditions } from './known-conditions.js'
 import { printMatch, readMatch } from './known-match-line.js'
 import { printOneLine, readOneLine } from './one-line-text.js'
 
-const LINES = ['known', 'reason', 'owner', 'expires', 'applies', 'match', 'answers'] as const
+const LINES = [
+  'known',
+  'reason',
+  'owner',
+  'expires',
+  'applies',
+  'match',
+  'answers',
+  'also',
+] as const
+
+const LINE = new RegExp(`^--[ \\t]*(${LINES.join('|')}):[ \\t]*(.*)$`)
 
 type LineName = (typeof LINES)[number]
 
@@ -19,6 +30,7 @@ const HINTS: Readonly<Record<LineName, string>> = {
   match:
     '`-- match: oracle=differential kind=type,value skeleton="SELECT sum(i1) FROM i2" types="DECIMAL(38,2)"`; kind=any is every kind',
   answers: '`-- answers: 0f3a9c21b7de`, which `known add` writes',
+  also: '`-- also: ["DATE: a value became no value"]`, which `known add` writes',
 }
 
 const CAUSE_HINT =
@@ -28,14 +40,12 @@ const CAUSE_HINT =
 export function readKnownLine(
   comment: string,
 ): { readonly known: PartialKnown } | { readonly write: string } | undefined {
-  const found = /^--[ \t]*(known|reason|owner|expires|applies|match|answers):[ \t]*(.*)$/.exec(
-    comment,
-  )
+  const found = LINE.exec(comment)
   if (!found) return undefined
   const name = found[1] as LineName
   const value = READERS[name]((found[2] ?? '').trim())
-  // Earlier versions wrote no such line, so that any other text is a comment of a person.
-  if (name === 'answers' && value === undefined) return undefined
+  // Earlier versions wrote no such lines, so that any other text is a comment of a person.
+  if ((name === 'answers' || name === 'also') && value === undefined) return undefined
   const isOnlyCause =
     name === 'match' && !value && readMatch((found[2] ?? '').replace(/ cause=.*/, ''))
   if (isOnlyCause) return { write: CAUSE_HINT }
@@ -52,7 +62,10 @@ const READERS: Readonly<Record<LineName, (text: string) => unknown>> = {
   applies: readConditions,
   match: readMatch,
   answers: (text) => (/^[0-9a-f]{12}(?: [0-9a-f]{12})*$/.test(text) ? text.split(' ') : undefined),
+  also: (text) => (LIST_OF_TEXTS.test(text) ? JSON.parse(text) : undefined),
 }
+
+const LIST_OF_TEXTS = /^\["[\w :]+"(?:, ?"[\w :]+")*\]$/
 
 function readWords(text: string): string | undefined {
   const words = readOneLine(text)
@@ -80,7 +93,7 @@ export function isKnownSoFar({ issue, match }: PartialKnown): boolean {
 }
 
 export function printKnown(known: Known): readonly string[] {
-  const { issue, reason, owner, expires, applies, match, answers = [] } = known
+  const { issue, reason, owner, expires, applies, match, answers = [], also = [] } = known
   return [
     `-- known: ${printOneLine(issue)}`,
     `-- reason: ${printOneLine(reason)}`,
@@ -88,6 +101,7 @@ export function printKnown(known: Known): readonly string[] {
     ...(expires === undefined ? [] : [`-- expires: ${expires}`]),
     ...(applies.length === 0 ? [] : [`-- applies: ${printConditions(applies)}`]),
     `-- match: ${printMatch(match)}`,
+    ...(also.length === 0 ? [] : [`-- also: ${JSON.stringify(also)}`]),
     ...(answers.length === 0 ? [] : [`-- answers: ${answers.join(' ')}`]),
   ]
 }

@@ -153,8 +153,8 @@ class Search {
     const key = differenceKeyOf(this.oracle.name, mismatch, { evidence, types: profile.types })
     const { oracle, kind, skeleton, shows } = key
     const found = { oracle: this.oracle, mismatch, evidence, key }
-    const what = kind === 'type' ? mismatch.summary : ''
     const known = accepted.find(key)
+    const what = kind === 'type' ? mismatch.summary : known?.known.match.shows
     const once = JSON.stringify([known?.name, mismatch.stepIndex, kind, what])
     if (known && !this.used.has(once)) {
       this.used.add(once)

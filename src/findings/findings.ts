@@ -427,7 +427,8 @@ function occurrenceOf(
 ): KnownOccurrence {
   // A cause or a write shows in many ways, for which `known check` must not call it too broad.
   const { cause, after } = known.known.match
-  const way = cause ?? (after === undefined ? `${kind}: ${shows}` : 'wrong rows')
+  const plain = known.known.also?.includes(shows) ? 'other types' : `${kind}: ${shows}`
+  const way = cause ?? (after === undefined ? plain : 'wrong rows')
   return { known, oracle, kind, shows: way, isReduced }
 }
 

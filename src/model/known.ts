@@ -12,6 +12,8 @@ export interface Known {
   readonly match: KnownMatch
   /** Those of its finding (findings/identity/answers-id.ts). What gives the same ones again need not be reduced. */
   readonly answers?: readonly string[]
+  /** Further types whose values its finding has shown to be unreadable, each as a `shows`: `DATE: a value became no value`. */
+  readonly also?: readonly string[]
 }
 
 /** Where a known difference applies: for the subject's profile or version, or when the run uses an oracle. */

@@ -5,7 +5,7 @@ import type { KnownMatch } from '../../model/known.js'
 import type { Plan } from '../../model/plan.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
-import type { DifferenceKey } from '../identity/difference-key.js'
+import { type DifferenceKey, formatOf } from '../identity/difference-key.js'
 import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
 import { signOf } from '../looks.js'
@@ -34,6 +34,8 @@ export class KnownDifferences {
   private readonly ofCauses: readonly KnownCase[]
   private readonly unsent: ReadonlyMap<string, KnownCase>
   private readonly byAnswers: ReadonlyMap<string, KnownCase>
+  /** What `also` lists, each as a known difference of its own. */
+  private readonly others: readonly KnownCase[]
   /** The known differences with `after`. `find` skips them, because only a run can show that a write has left wrong rows. */
   readonly writes: ReadonlyMap<KnownCase, WriteKind>
 
@@ -44,10 +46,15 @@ export class KnownDifferences {
         return at === undefined ? [] : [[one, new WriteKind(one.case.plan, at, needsTypes)]]
       }),
     )
-    const others = all.filter(coversAtSight)
+    this.others = all.flatMap((one) =>
+      (one.known.also ?? []).map((shows) => {
+        const match = { kinds: ['value'], skeleton: ANY_STATEMENT, shows } as const
+        return { ...one, known: { ...one.known, match } }
+      }),
+    )
     this.ofCauses = all.filter(({ known }) => known.match.cause !== undefined)
     // The most specific ones come first, so that a mismatch is not attributed to a more general one.
-    this.all = others.sort((one, other) => breadth(one) - breadth(other))
+    this.all = all.filter(coversAtSight).sort((one, other) => breadth(one) - breadth(other))
     const covering = this.all.filter(coversAllThatCanBeSeen)
     this.unsent = new Map(covering.map((known) => [known.known.match.skeleton, known]))
     this.byAnswers = new Map(
@@ -71,7 +78,10 @@ export class KnownDifferences {
 
   find(key: DifferenceKey): KnownCase | undefined {
     const covering = this.all.find(({ known }) => covers(known.match, key))
-    return covering ?? this.learnt.get(nameOf(key))
+    // What is unreadable only in binary or in COPY must not hide the same in a plain result.
+    const isAlike = ({ known, case: { plan } }: KnownCase) =>
+      covers(known.match, key) && [undefined, key.format].includes(formatOf(plan.steps.at(-1)))
+    return covering ?? this.others.find(isAlike) ?? this.learnt.get(nameOf(key))
   }
 
   /**

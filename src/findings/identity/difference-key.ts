@@ -1,6 +1,6 @@
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
-import { statementsOf } from '../../model/plan.js'
+import { type Step, statementsOf } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
@@ -42,6 +42,14 @@ export interface DifferenceKey {
   readonly change?: string
   /** The operators and functions of the statement, or of the objects that differ in the end state. */
   readonly uses?: readonly string[]
+  /** Where the statement's values do not come as the text of a result. */
+  readonly format?: 'binary' | 'copy'
+}
+
+export function formatOf(step: Step | undefined): DifferenceKey['format'] {
+  if (step?.kind !== 'statement') return undefined
+  const { delivery, wire } = step.statement
+  return delivery === 'copy' ? 'copy' : wire?.results === 'binary' ? 'binary' : undefined
 }
 
 export function differenceKeyOf(
@@ -72,6 +80,7 @@ export function differenceKeyOf(
     ...(formerShows !== shows && { formerShows }),
     ...(limit !== undefined && { limit }),
     ...(fault !== undefined && { fault }),
+    format: formatOf(plan.steps[mismatch.stepIndex ?? -1]),
     missing: missingIn(mismatch, evidence),
     ...(mismatch.stepIndex === undefined
       ? { uses: usesOf(`${mismatch.reference}\n${mismatch.subject}`) }

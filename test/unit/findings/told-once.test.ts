@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
 import { textReader } from '../../../src/values/postgres/from-pg-text.js'
 import { type Lie, mistakenTarget, together, wrongCells } from '../campaign/lying-target.js'
@@ -198,14 +200,15 @@ test("JSON's null and the text NULL in a list are no common cause", async () => 
   expect((await lookedInto(text, lie)).causes).toBe(2)
 })
 
-test('a failed transaction that is answered as committed is looked into before a wrong value', async () => {
-  const text = `SELECT DATE '2000-01-01'; BEGIN; SELECT error('no'); COMMIT;`
+test('a failed transaction that is answered as committed comes before a wrong value, and hides none', async () => {
+  const text = `SELECT DATE '2000-01-01'; BEGIN; SELECT error('no'); COMMIT; SELECT 'a'::BLOB;`
   const lie = together(
     wrongCells('DATE', () => '1999-01-01'),
+    wrongCells('BLOB', () => null),
     (sql, one) => (sql === 'COMMIT' && one.kind === 'done' ? { ...one, tag: 'COMMIT' } : undefined),
   )
   const { cases } = await lookedInto(text, lie, undefined, [commitProtocol, differential])
-  expect(cases.map((one) => one.endsWith('COMMIT'))).toEqual([true, false])
+  expect(cases.map((one) => one.endsWith('COMMIT'))).toEqual([true, false, false])
 })
 
 test.each([
@@ -227,4 +230,37 @@ test('a server that drops every primary key does not hide a lost row by that', a
   const { writes, cases } = await lookedInto(text, HONEST, losing, [state])
   expect(writes[0]).toContain('the reference has 2 rows, the subject 1')
   expect(cases[1]).toContain('PRIMARY KEY')
+})
+
+test.each([
+  ['a plain result', '', []],
+  ['COPY', '-- @delivery copy\n', ["SELECT '12:00:00'::TIME"]],
+])('other types that were unreadable in %s are accepted only there', async (_, delivery, left) => {
+  const { header, plan } = parseCase(
+    `-- goldeneye case 1
+-- known: #7
+-- reason: a test
+-- match: kind=value skeleton="SELECT VARCHAR::DATE" shows="DATE: a value became no value"
+-- also: ["TIME: a value became no value","UUID: a value became no value"]
+${delivery}SELECT '2000-01-01'::DATE;`,
+    'a.sql',
+  )
+  const all = header.known
+    ? [{ name: 'a', file: 'a', known: header.known, case: { header, plan } }]
+    : []
+  const lie = together(
+    wrongCells('TIME', (cell) => (cell.startsWith('12') ? 'not TIME: noon' : cell)),
+    wrongCells('UUID', () => 'not UUID: an id'),
+  )
+  const text = `SELECT '12:00:00'::TIME;
+-- @delivery copy
+SELECT '12:00:00'::TIME, '${'0'.repeat(32)}'::UUID;`
+  const { cases, accepted } = await lookedInto(
+    text,
+    lie,
+    undefined,
+    undefined,
+    new KnownDifferences(all),
+  )
+  expect({ cases, accepted }).toEqual({ cases: left, accepted: ['a'] })
 })

@@ -16,6 +16,7 @@ import { slugged, slugOf } from '../../../findings/identity/case-name.js'
 import { UsageError } from '../../../model/errors.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
 import { acceptedWith } from '../../../report/findings.js'
+import { plural } from '../../../report/numbers.js'
 import { titleOf } from '../../../report/words.js'
 import { agreementText } from '../../../targets/absent.js'
 import { casesOfFinding } from '../../case-files.js'
@@ -108,6 +109,11 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
   if (after !== undefined) noteLine(`it accepts wrong rows after every write like ${after}`)
+  const { also = [] } = known.header.known
+  if (also.length > 0)
+    noteLine(
+      `it accepts in every statement what its line "also" lists: ${plural(also.length, 'further way')} in which a value is unreadable`,
+    )
   if (found.cause) noteLine(`it accepts every difference with this cause: ${found.cause}`)
   const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
   if (isOfQuery && isOfHistory(known.header.known.match, known.plan))

@@ -15,6 +15,7 @@ import { readRun } from '../../../report/render.js'
 import type { RunSummary } from '../../../report/summary.js'
 import { titleOf } from '../../../report/words.js'
 import { skeleton } from '../../../sql/skeleton.js'
+import { isUnreadable } from '../../../values/compare/value-difference.js'
 
 interface RecordedFinding {
   readonly finding: FindingSummary
@@ -35,7 +36,8 @@ export function knownOfRun(folder: string): readonly KnownCase[] {
     // What was not seen again proves nothing.
     if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
     const said = { issue: `in ${folder}, too`, reason: titleOf(finding), applies: [] }
-    const whole = knownCase(observation, said)
+    // Nobody reviews what a baseline accepts, so it stays with the answers that were seen.
+    const whole = knownCase({ ...observation, shows: [] }, said)
     const { known } = whole.header
     return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
   })
@@ -51,6 +53,8 @@ export interface Observed {
   readonly cause?: string
   readonly hasRightRows?: boolean
   readonly answers: readonly string[]
+  /** The other ways in which its run has seen it. */
+  readonly shows?: readonly string[]
   readonly profile: string
   /** Whether the sides are two versions of standalone DuckDB. Then a change is accepted in all statements. */
   readonly isUpgrade: boolean
@@ -82,7 +86,18 @@ export function knownCase(
   }
   const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
-  const known = { ...said, applies, match, ...(answers.length > 0 && { answers }) }
+  // Answers may differ from run to run, as the order of fields does. No lost or changed row makes a value unreadable.
+  const ways = kind === 'value' ? (found.shows ?? []) : []
+  const also = [...new Set(ways)].filter(
+    (one) => one !== shows && /^[\w ]+: [\w ]+$/.test(one) && isUnreadable(one),
+  )
+  const known = {
+    ...said,
+    applies,
+    match,
+    ...(also.length > 0 && { also }),
+    ...(answers.length > 0 && { answers }),
+  }
   return { ...whole, header: { ...whole.header, oracle, kind, known } }
 }
 
@@ -109,6 +124,7 @@ export function recorded({ finding, run }: RecordedFinding): Observed | undefine
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
     cause: isUpgrade(run.reference, run.subject) ? undefined : causeOf(finding.diagnosis),
     answers: finding.answers,
+    shows: finding.shows,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),
   }
