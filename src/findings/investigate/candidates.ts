@@ -4,7 +4,7 @@ import type { History } from '../../model/history.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import type { CandidateResult, StillFails } from '../../reduce/search.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { isRead, statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import {
@@ -104,6 +104,16 @@ function isOrdered(plan: Plan): boolean {
   return statementsOf(plan).some(({ sql, compare }) => compare && /\bORDER\s+BY\b/i.test(sql))
 }
 
+/** Whether rows may change between answers that have to be the same, while the reference's cannot be read to show that. */
+function writesBetweenUnread({ steps }: Plan, { records }: History): boolean {
+  const unread = steps.flatMap((step, at) => {
+    const isUnread = records[at]?.outcomes.some((one) => one.kind === 'error' && one.isUnread)
+    return isUnread && step.kind === 'statement' && step.statement.same ? at : []
+  })
+  const between = steps.slice(unread[0] ?? 0, unread.at(-1) ?? 0)
+  return between.some((step) => step.kind === 'statement' && !isRead(step.statement.sql))
+}
+
 function refusal(
   plan: Plan,
   reference: History,
@@ -117,6 +127,8 @@ function refusal(
   if (signature.mismatch === 'order' && isOrdered(original.plan) && !isOrdered(plan))
     return 'no ORDER BY is left'
   if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
+  if (signature.blamesReference && writesBetweenUnread(plan, reference))
+    return 'the answers of the reference cannot be read'
   const anew = failsAnew(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)
   if (mayShow(plan, reference, signature)) return undefined

@@ -2,11 +2,18 @@ import { expect, test } from 'vitest'
 import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
+import { wire } from '../../../oracles/wire/wire.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
 import { textReader } from '../../../src/values/postgres/from-pg-text.js'
-import { type Lie, mistakenTarget, together, wrongCells } from '../campaign/lying-target.js'
+import {
+  type Lie,
+  lyingTarget,
+  mistakenTarget,
+  together,
+  wrongCells,
+} from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
 import { lookingOn } from './looked-into.js'
 
@@ -263,4 +270,21 @@ SELECT '12:00:00'::TIME, '${'0'.repeat(32)}'::UUID;`
     new KnownDifferences(all),
   )
   expect({ cases, accepted }).toEqual({ cases: left, accepted: ['a'] })
+})
+
+test('a reduction keeps the writes between equal answers that the reference cannot show', async () => {
+  const unread: Lie = (sql) =>
+    sql.includes('FROM t')
+      ? { kind: 'error', errorClass: 'not-sent', message: 'unread', isUnread: true }
+      : undefined
+  const blind = lookingOn({ ...two, reference: lyingTarget(two.reference, unread) })
+  const round = (value: string) =>
+    `BEGIN;\nINSERT INTO t VALUES (${value});\n-- @same q\nSELECT c FROM t;\nROLLBACK;\n`
+  const text = `CREATE TABLE t (c INTEGER);\n${round('1')}${round('0 + 1')}`
+  const losing = mistakenTarget(two.honest, (sql) =>
+    sql.replace(/VALUES \(0 \+ 1\)/, 'SELECT 1 LIMIT 0'),
+  )
+  expect((await blind(text, HONEST, losing, [wire])).cases).toEqual([
+    expect.stringContaining('0 + 1'),
+  ])
 })
