@@ -330,7 +330,7 @@ export class Findings {
         return like && this.causeOf(like)
       },
       again: (cause) => this.again(cause, waiting, true),
-      also: (cause) => this.also(cause, waiting),
+      asForm: (cause) => this.asForm(cause, waiting),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
       tell: (cause, told) => this.record.finding(told, cause, waiting),
       conclude: (result) => this.conclude(waiting, result),
@@ -342,7 +342,7 @@ export class Findings {
     return new Investigator(waiting, place, { ...options, settings, tell }).run()
   }
 
-  private also(cause: Cause, waiting: WaitingDifference): void {
+  private asForm(cause: Cause, waiting: WaitingDifference): void {
     const { key } = waiting.difference
     if (typeof cause !== 'string') this.options.known.learn(key, cause)
     else if (this.ids.has(cause)) this.causes.addForm(cause, key)

@@ -74,7 +74,7 @@ export interface InvestigatorPlace {
   /** Counts the difference as a consequence of its cause. */
   readonly again: (cause: Cause) => void
   /** Counts the difference as another form of its cause, which explains that form from now on. */
-  readonly also: (cause: Cause) => void
+  readonly asForm: (cause: Cause) => void
   /** Counts the wrong rows of a trial, from a step on, with the cause that has left them. */
   readonly follows: (cause: Cause, trial: Trial, fromStep: number) => void
   /** Reports the difference as it was seen, beside its cause. */
@@ -104,7 +104,7 @@ export class Investigator {
     if (found.trial.evidence.concurrent) return this.ofClients()
     const ofLiteral = await this.reached(() => this.literalCause())
     if (ofLiteral) {
-      place.also(ofLiteral)
+      place.asForm(ofLiteral)
       return ofLiteral
     }
     const diagnosed = await this.reached(() => this.diagnosedCause())
@@ -179,7 +179,7 @@ export class Investigator {
     return { trial, oracle: difference.oracle, mismatch: difference.mismatch }
   }
 
-  /** The known cause of a wrong value that is as wrong when it is only selected. Then nothing is confirmed or reduced. */
+  /** Selects the wrong value as a literal. If that differs in the same way and has a known cause, nothing is reduced. */
   private async literalCause(): Promise<Cause | undefined> {
     const { causes, known, sides, explaining } = this.place
     const { found } = this

@@ -40,7 +40,7 @@ export interface UnrulyOptions {
   readonly backAfterMs?: number
   /** It is there again when this file is. */
   readonly backWithFile?: string
-  /** The port of the server behind it; without it, one is started. */
+  /** The port of the server to which it forwards. By default a new DuckDB is started for that. */
   readonly upstream?: number
 }
 

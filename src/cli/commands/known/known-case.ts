@@ -86,7 +86,7 @@ export function knownCase(
   }
   const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
-  // Answers may differ from run to run, as the order of fields does. No lost or changed row makes a value unreadable.
+  // Exact answers may differ in the next run. Only unreadable values are accepted this widely, because lost rows cannot cause them.
   const ways = kind === 'value' ? (found.shows ?? []) : []
   const also = [...new Set(ways)].filter(
     (one) => one !== shows && /^[\w ]+: [\w ]+$/.test(one) && isUnreadable(one),
