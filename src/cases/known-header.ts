@@ -65,7 +65,7 @@ const READERS: Readonly<Record<LineName, (text: string) => unknown>> = {
   also: (text) => (LIST_OF_TEXTS.test(text) ? JSON.parse(text) : undefined),
 }
 
-const LIST_OF_TEXTS = /^\["[\w :]+"(?:, ?"[\w :]+")*\]$/
+const LIST_OF_TEXTS = /^\["[\w :()]+"(?:, ?"[\w :()]+")*\]$/
 
 function readWords(text: string): string | undefined {
   const words = readOneLine(text)

@@ -1,5 +1,6 @@
 import { causeOf } from '../model/diagnoses.js'
 import type { KnownMatch } from '../model/known.js'
+import { VALUE_FORMATS } from '../model/value-format.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../model/verdict.js'
 import { splitAtCommas } from '../sql/brackets.js'
 import { tokenize } from '../sql/lexer.js'
@@ -7,7 +8,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|limit|missing|change|uses|after|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|format|limit|missing|change|uses|after|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -17,13 +18,15 @@ export function readMatch(text: string): KnownMatch | undefined {
   const kinds = pairs && readKinds(pairs.get('kind') ?? '')
   const skeleton = pairs?.get('skeleton')?.trim()
   if (!pairs || !kinds || skeleton === undefined) return undefined
-  const { kind: _, types, uses, ...texts } = Object.fromEntries(pairs)
-  if (texts.cause !== causeOf(texts.cause)) return undefined
+  const { kind: _, types, uses, format: named, ...texts } = Object.fromEntries(pairs)
+  const format = VALUE_FORMATS.find((one) => one === named)
+  if (format !== named || texts.cause !== causeOf(texts.cause)) return undefined
   // A difference of many clients has no statement.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
   if (isAny && !texts.change && !uses && !texts.shows) return undefined
   return {
     ...{ ...texts, kinds, skeleton },
+    ...(format && { format }),
     ...(types !== undefined && { types: splitTypes(types) }),
     ...(uses !== undefined && { uses: uses.split(' ').filter((use) => use !== '') }),
   }
@@ -61,7 +64,7 @@ function splitTypes(text: string): readonly string[] {
 export function printMatch(match: KnownMatch): string {
   const { oracle, kinds, skeleton, types, shows, limit, missing, change, uses, after } = match
   const quoted = {
-    ...{ types: types?.join(', '), shows, limit, missing },
+    ...{ types: types?.join(', '), shows, format: match.format, limit, missing },
     ...{ change, uses: uses?.join(' '), after, cause: match.cause },
   }
   return [

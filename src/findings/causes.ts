@@ -1,6 +1,7 @@
 import { causeOf } from '../model/diagnoses.js'
 import { isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
+import { wayText } from '../model/value-format.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import type { CaseDifference } from './differences.js'
 import {
@@ -94,8 +95,10 @@ export class Causes {
     const features = () => featuresOfCase(plan, only(evidence.reference.records))
     const symptoms = isNarrow
       ? [symptomOf(key), silenceOf(key)]
-      : [...symptomsOf(key), atSight(key), divergenceOf(key), errorOf(key)]
-    const found = this.find([key.kind, formOf(key), ...symptoms], features)
+      : [...symptomsOf(key), usualOf(key), atSight(key), divergenceOf(key), errorOf(key)]
+    // What is wrong in the text of a result is so in the other formats, too, but not the reverse.
+    const forms = [formOf({ ...key, format: undefined }), formOf(key)]
+    const found = this.find([key.kind, ...forms, ...symptoms], features)
     if (found !== undefined || isNarrow) return found
     // On a shared connection, the set-up of a session fails in the transaction of another.
     const answer = evidence.subject.records[stepIndex]?.outcomes[0]
@@ -136,16 +139,15 @@ export class Causes {
     const upstream = same === undefined && !diagnosis ? this.behind(traits, first) : undefined
     const id = same ?? upstream ?? finding.id
     const isCounted = upstream === undefined && !isUnsent(finding.case.plan, key)
-    this.addForm(id, first, isCounted)
+    this.addForm(id, { ...first, format: key.format }, isCounted)
     this.explainByCase(id, traits, upstream !== undefined)
     return id
   }
 
   /** Lets a cause explain a difference as it was seen, before anything was reduced. */
   addForm(id: string, key: DifferenceKey, isCounted = true): void {
-    const alike = alikeOf(key)
-    const isUsual = this.count(alike, id, isCounted) >= SAME_IN_A_ROW
-    this.explain(id, [formOf(key), key.kind !== 'value' && mannerOf(key), isUsual && alike])
+    const isUsual = this.count(alikeOf(key), id, isCounted) >= SAME_IN_A_ROW
+    this.explain(id, [formOf(key), key.kind !== 'value' && mannerOf(key), isUsual && usualOf(key)])
   }
 
   /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
@@ -288,6 +290,11 @@ export class Causes {
 
 function alikeOf(key: DifferenceKey): string {
   return (key.kind === 'value' && mannerOf(key)) || symptomOf(key)
+}
+
+/** What was only ever wrong in binary or in COPY says nothing of the text of a result. */
+function usualOf(key: DifferenceKey): string {
+  return wayText({ ...key, shows: alikeOf(key) })
 }
 
 type Traits = ReturnType<typeof traitsOf>

@@ -1,6 +1,7 @@
 import type { LostConnection } from '../execute/execute.js'
 import type { CaseId } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
+import { wayText } from '../model/value-format.js'
 import type { RunEvent } from '../report/events.js'
 import { elsewhereText } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
@@ -426,8 +427,10 @@ function occurrenceOf(
   isReduced: boolean,
 ): KnownOccurrence {
   // A cause or a write shows in many ways, for which `known check` must not call it too broad.
-  const { cause, after } = known.known.match
-  const plain = known.known.also?.includes(shows) ? 'other types' : `${kind}: ${shows}`
+  const { cause, after, format } = known.known.match
+  const plain = known.known.also?.includes(wayText({ shows, format }))
+    ? 'other types'
+    : `${kind}: ${shows}`
   const way = cause ?? (after === undefined ? plain : 'wrong rows')
   return { known, oracle, kind, shows: way, isReduced }
 }

@@ -1,3 +1,4 @@
+import type { ValueFormat } from './value-format.js'
 import type { MismatchKind } from './verdict.js'
 
 /** An accepted difference: who accepted it and why, where it applies, and which mismatches it covers. */
@@ -12,7 +13,7 @@ export interface Known {
   readonly match: KnownMatch
   /** Those of its finding (findings/identity/answers-id.ts). What gives the same ones again need not be reduced. */
   readonly answers?: readonly string[]
-  /** Further types whose values its finding has shown to be unreadable, each as a `shows`: `DATE: a value became no value`. */
+  /** Further types whose values its finding has shown to be unreadable, each as `wayText` writes it. */
   readonly also?: readonly string[]
 }
 
@@ -34,6 +35,8 @@ export interface KnownMatch {
   readonly types?: readonly string[]
   /** How the answers differ (findings/identity/difference-pattern.ts): `DOUBLE: rounded`. */
   readonly shows?: string
+  /** Absent: in every format. */
+  readonly format?: ValueFormat
   /** At which size rows or the end of a text are lost: `none`, `about 1024 rows`. Absent: at every size. */
   readonly limit?: string
   /** The missing object that an error names. Digits are `n`, as in `inlined_n`: an endpoint may number such names. */

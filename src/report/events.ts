@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { TargetFacts } from '../model/target.js'
+import { VALUE_FORMATS } from '../model/value-format.js'
 
 /** The major version of the event log. A reader upgrades older events one version at a time, and rejects newer ones. */
 export const EVENT_VERSION = 1
@@ -280,6 +281,7 @@ const findingClosed = z.object({
       skeleton: z.string(),
       types: listOf(z.string()),
       shows: z.string(),
+      format: z.enum(VALUE_FORMATS).optional(),
       limit: z.string().optional(),
       fault: z.string().optional(),
       change: z.string().optional(),
@@ -304,7 +306,7 @@ const findingSeen = z.object({
   type: z.literal('finding-seen'),
   id: z.string(),
   ...ofCase,
-  /** How it showed there, without names and values: `DATE became oid 25`. */
+  /** How it showed there, without names and values: `DATE became oid 25`, `DATE: rounded (binary)`. */
   shows: z.string().optional(),
   /** Names the answers that showed it, as in finding-closed. */
   answers: z.string().optional(),

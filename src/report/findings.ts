@@ -1,4 +1,5 @@
 import { gravityIn } from '../model/gravity.js'
+import { type Way, wayText } from '../model/value-format.js'
 import { isOfOneValue, type StatementForm } from '../sql/one-value.js'
 import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
 
@@ -121,9 +122,9 @@ export function groupFindings(events: readonly RunEvent[]) {
 }
 
 /** How a finding shows. A query for one value gets its type in front, unless the text names a change: `DATE: unknown timeout where rows was right`. */
-export function waysOf(seen: StatementForm & { readonly shows: string }): string {
-  const { shows, types } = seen
-  return /: | became /.test(shows) || !isOfOneValue(seen) ? shows : `${types.join()}: ${shows}`
+export function waysOf(seen: StatementForm & Way): string {
+  const isNamed = /: | became /.test(seen.shows) || !isOfOneValue(seen)
+  return `${isNamed ? '' : `${seen.types.join()}: `}${wayText(seen)}`
 }
 
 export function findingGravity({ oracle, mismatch }: FindingSummary): number {

@@ -24,13 +24,14 @@ function isSameShow(accepted: string, key: DifferenceKey): boolean {
 }
 
 export function covers(match: KnownMatch, key: DifferenceKey): boolean {
-  const { oracle, kinds, types, shows, limit, missing, change, uses } = match
+  const { oracle, kinds, types, shows, format, limit, missing, change, uses } = match
   return (
     (oracle === undefined || oracle === key.oracle) &&
     (kinds === 'any' || kinds.includes(key.kind)) &&
     (match.skeleton === ANY_STATEMENT || isSameSkeleton(match.skeleton, key.skeleton)) &&
     (types === undefined || types.join('\n') === key.types.join('\n')) &&
     (shows === undefined || isSameShow(shows, key)) &&
+    (format === undefined || format === key.format) &&
     (limit === undefined || limit === key.limit) &&
     (missing === undefined || missing === key.missing) &&
     (change === undefined || isSameChange(change, key.change)) &&

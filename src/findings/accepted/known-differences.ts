@@ -3,9 +3,10 @@ import { causeOf, staleCause } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import type { KnownMatch } from '../../model/known.js'
 import type { Plan } from '../../model/plan.js'
+import { readWay } from '../../model/value-format.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
-import { type DifferenceKey, formatOf } from '../identity/difference-key.js'
+import type { DifferenceKey } from '../identity/difference-key.js'
 import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
 import { signOf } from '../looks.js'
@@ -47,8 +48,8 @@ export class KnownDifferences {
       }),
     )
     this.others = all.flatMap((one) =>
-      (one.known.also ?? []).map((shows) => {
-        const match = { kinds: ['value'], skeleton: ANY_STATEMENT, shows } as const
+      (one.known.also ?? []).map((way) => {
+        const match = { kinds: ['value'], skeleton: ANY_STATEMENT, ...readWay(way) } as const
         return { ...one, known: { ...one.known, match } }
       }),
     )
@@ -77,11 +78,8 @@ export class KnownDifferences {
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
-    const covering = this.all.find(({ known }) => covers(known.match, key))
-    // What is unreadable only in binary or in COPY must not hide the same in a plain result.
-    const isAlike = ({ known, case: { plan } }: KnownCase) =>
-      covers(known.match, key) && [undefined, key.format].includes(formatOf(plan.steps.at(-1)))
-    return covering ?? this.others.find(isAlike) ?? this.learnt.get(nameOf(key))
+    const isCovering = ({ known }: KnownCase) => covers(known.match, key)
+    return this.all.find(isCovering) ?? this.others.find(isCovering) ?? this.learnt.get(nameOf(key))
   }
 
   /**
@@ -159,8 +157,8 @@ export function isOfHistory({ kinds }: KnownMatch, { steps }: Plan): boolean {
 const STATEMENT_COUNTS = 10
 
 function breadth({ known: { match } }: KnownCase): number {
-  const { oracle, types, shows, limit, missing, change, uses } = match
-  const said = [oracle, types, shows, limit, missing, change, uses]
+  const { oracle, types, shows, format, limit, missing, change, uses } = match
+  const said = [oracle, types, shows, format, limit, missing, change, uses]
   const absent = said.filter((part) => part === undefined)
   const isAny = match.skeleton === ANY_STATEMENT
   return absent.length + (match.kinds === 'any' ? 1 : 0) + (isAny ? STATEMENT_COUNTS : 0)
@@ -170,12 +168,12 @@ function breadth({ known: { match } }: KnownCase): number {
 function coversAllThatCanBeSeen({ known: { match } }: KnownCase): boolean {
   const { oracle, kinds, skeleton: shape, types, shows, limit, missing, change, uses } = match
   if (shape === ANY_STATEMENT || change !== undefined || uses !== undefined) return false
-  if ([types, limit, missing].some((part) => part !== undefined)) return false
+  if ([types, match.format, limit, missing].some((part) => part !== undefined)) return false
   const isCrash = kinds !== 'any' && kinds.join() === 'crash'
   return isCrash || (kinds === 'any' && oracle === undefined && shows === undefined)
 }
 
 function nameOf(key: DifferenceKey): string {
-  const { oracle, kind, skeleton: shape, types, shows, limit, missing } = key
-  return JSON.stringify([oracle, kind, shape, types, shows, limit, missing])
+  const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
+  return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing])
 }

@@ -1,7 +1,8 @@
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
-import { type Step, statementsOf } from '../../model/plan.js'
+import { statementsOf } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
+import { formatOf, type ValueFormat } from '../../model/value-format.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { formerClassOf } from '../../targets/postgres-protocol/sqlstate.js'
@@ -42,14 +43,8 @@ export interface DifferenceKey {
   readonly change?: string
   /** The operators and functions of the statement, or of the objects that differ in the end state. */
   readonly uses?: readonly string[]
-  /** Where the statement's values do not come as the text of a result. */
-  readonly format?: 'binary' | 'copy'
-}
-
-export function formatOf(step: Step | undefined): DifferenceKey['format'] {
-  if (step?.kind !== 'statement') return undefined
-  const { delivery, wire } = step.statement
-  return delivery === 'copy' ? 'copy' : wire?.results === 'binary' ? 'binary' : undefined
+  /** Absent for the text of a result, and for what the subject does in any statement. */
+  readonly format?: ValueFormat
 }
 
 export function differenceKeyOf(
@@ -71,6 +66,8 @@ export function differenceKeyOf(
           .map(({ sql }) => sql)
           .join(';\n')
       : culprit(mismatch, plan)
+  const isOfAny = isOfAnyStatement({ kind: mismatch.mismatch, shows })
+  const format = isOfAny ? undefined : formatOf(plan.steps[mismatch.stepIndex ?? -1])
   return {
     oracle,
     kind: mismatch.mismatch,
@@ -80,7 +77,7 @@ export function differenceKeyOf(
     ...(formerShows !== shows && { formerShows }),
     ...(limit !== undefined && { limit }),
     ...(fault !== undefined && { fault }),
-    format: formatOf(plan.steps[mismatch.stepIndex ?? -1]),
+    ...(format !== undefined && { format }),
     missing: missingIn(mismatch, evidence),
     ...(mismatch.stepIndex === undefined
       ? { uses: usesOf(`${mismatch.reference}\n${mismatch.subject}`) }
@@ -195,6 +192,6 @@ export function constantFault({
 }
 
 /** What a difference looks like in statements of the same form, whichever oracle has noticed it. Each is looked into once. */
-export function formOf({ kind, skeleton, shows, limit }: DifferenceKey): string {
-  return JSON.stringify([kind, skeleton, shows, limit])
+export function formOf({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
+  return JSON.stringify([kind, skeleton, shows, limit, format])
 }

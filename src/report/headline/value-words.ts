@@ -1,5 +1,6 @@
 import { clip } from '../../model/clip.js'
 import { RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
+import { readWay } from '../../model/value-format.js'
 import { isOfOneValue } from '../../sql/one-value.js'
 import { pgTypeOf } from '../../types/sql-types.js'
 import { isUnreadable } from '../../values/compare/value-difference.js'
@@ -15,7 +16,7 @@ const SENT_LENGTH_MAX = 45
 const TYPES_LENGTH_MAX = 45
 
 export function wrongValueText(finding: Headlined): string {
-  const { sighting, shows = [] } = finding
+  const { sighting } = finding
   const summary = wrongCellsOf(finding)
   // A value that is only selected says more than its statement.
   const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
@@ -24,7 +25,7 @@ export function wrongValueText(finding: Headlined): string {
   const [type, how] = sighting?.shows.split(': ') ?? []
   if (type === undefined || how === undefined) return `a wrong value: ${summary}${where}`
   // Other types say how far it reaches where they are wrong in the same way.
-  const alike = shows.filter((one) =>
+  const alike = inItsFormat(finding).filter((one) =>
     isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`),
   )
   // A list that is compared as a whole has no inner type in `shows`.
@@ -93,15 +94,23 @@ function wrongCellsOf({ mismatch: { summary }, reduced }: Headlined): string {
 const OF_UNSENT = ['row-count', 'crash', 'hang', 'outcome']
 
 /** The other types with which a value that is only selected has failed in the same way. */
-export function reachOf({ mismatch, sighting, shows = [] }: Headlined): string {
+export function reachOf(finding: Headlined): string {
+  const { mismatch, sighting } = finding
   if (!OF_UNSENT.includes(mismatch.mismatch) || !sighting || !isOfOneValue(sighting)) return ''
   const bare = (type: string) => visible(type.replace(/\(.*\)/s, ''))
   const own = sighting.types.map(bare)
-  const others = [...new Set(typesIn(shows).map(bare))].filter((type) => !own.includes(type))
+  const others = [...new Set(typesIn(inItsFormat(finding)).map(bare))].filter(
+    (type) => !own.includes(type),
+  )
   // The text of the statement names the type of a literal, and not that of a parameter.
   if (sighting.skeleton === 'SELECT ?')
     return `; with parameters of type ${listed([...own, ...others], TYPES_LENGTH_MAX)}`
   return others.length > 0 ? `; also with values of type ${listed(others, TYPES_LENGTH_MAX)}` : ''
+}
+
+/** The other ways in which a finding showed. One that was seen in another format does not prove what the headline says. */
+function inItsFormat({ sighting, shows = [] }: Headlined): readonly string[] {
+  return shows.map(readWay).flatMap((one) => (one.format === sighting?.format ? one.shows : []))
 }
 
 /** `DATE` of `DATE: rounded`. */

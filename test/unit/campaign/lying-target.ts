@@ -61,5 +61,5 @@ export function wrongCells(type: string, change: (cell: string) => string | null
 
 /** Several faults in one target. */
 export function together(...lies: readonly Lie[]): Lie {
-  return (sql, outcome) => lies.reduce((told, lie) => lie(sql, told) ?? told, outcome)
+  return (sql, outcome, sent) => lies.reduce((told, lie) => lie(sql, told, sent) ?? told, outcome)
 }

@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runCampaign } from '../../../src/campaign/campaign.js'
-import { parseCase } from '../../../src/cases/case-file.js'
-import { printMatch } from '../../../src/cases/known-match-line.js'
+import { parseCase, printCase } from '../../../src/cases/case-file.js'
+import { knownCase, recorded } from '../../../src/cli/commands/known/known-case.js'
 import { ORACLES } from '../../../src/cli/registry.js'
 import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import type { KnownCase } from '../../../src/findings/accepted/load.js'
 import type { Workload } from '../../../src/model/workload.js'
-import type { EventBody } from '../../../src/report/events.js'
+import type { EventBody, RunEvent } from '../../../src/report/events.js'
+import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { accepted } from '../findings/accepted.js'
 import { type Lie, lyingTarget, together, wrongCells } from './lying-target.js'
 import { twoDuckDBs } from './two-duckdbs.js'
 
@@ -22,24 +22,24 @@ SELECT s FROM t;
 SELECT i, s FROM t;
 SELECT d FROM t;`
 
-const workload: Workload = {
+const workloadOf = (text: string): Workload => ({
   name: 'faults',
   summary: '',
   requires: [],
   features: [],
-  plan: () => fc.constant(parseCase(CASE, 'faults').plan),
-}
+  plan: () => fc.constant(parseCase(text, 'faults').plan),
+})
 
 const wrongInteger = wrongCells('INTEGER', (cell) => `${cell}0`)
 const wrongText = wrongCells('VARCHAR', () => 'wrong')
 
-async function run(lie: Lie, known: readonly KnownCase[] = []) {
+async function run(lie: Lie, known: readonly KnownCase[] = [], text = CASE) {
   const events: EventBody[] = []
   await runCampaign(
     { reference: two.reference, subject: lyingTarget(two.honest, lie), profile: duckdb },
     {
       seed: 1n,
-      workloads: [workload],
+      workloads: [workloadOf(text)],
       context: { supports: () => true, maxSteps: 10 },
       budget: { cases: 1 },
       known: new KnownDifferences(known),
@@ -55,7 +55,7 @@ async function run(lie: Lie, known: readonly KnownCase[] = []) {
     },
     (event) => events.push(event),
   )
-  const findings = events.filter((event) => event.type === 'finding-closed')
+  const findings = groupFindings(events as RunEvent[]).findings
   return {
     findings,
     types: findings.map(({ sighting }) => sighting?.types.join()),
@@ -63,11 +63,14 @@ async function run(lie: Lie, known: readonly KnownCase[] = []) {
   }
 }
 
-/** As `known add` accepts it: by the smallest statement, and by the answers that showed it. */
-function acceptedAs(finding: Extract<EventBody, { type: 'finding-closed' }>): KnownCase {
-  const { skeleton = '', types, shows } = finding.sighting ?? {}
-  const match = printMatch({ oracle: 'differential', kinds: ['value'], skeleton, types, shows })
-  return accepted(match, finding.id, finding.answers)
+/** The file that `known add` writes, as the next run reads it. */
+function acceptedAs(finding: FindingSummary): KnownCase {
+  const seen = recorded({ finding, run: { subject: { profile: 'duckdb' }, oracles: [] } })
+  const said = { issue: '#7', reason: 'a test', applies: [] }
+  const file = parseCase(seen ? printCase(knownCase(seen, said)) : '', finding.id)
+  const { known } = file.header
+  if (!known) throw new Error(`${finding.id} cannot be accepted`)
+  return { name: finding.id, file: finding.id, known, case: file }
 }
 
 test('once all findings of a run are accepted, the next run finds nothing but what is new', async () => {
@@ -88,4 +91,30 @@ test('a new fault in a statement with an accepted difference is found', async ()
   expect((await run(wrongInteger, known)).findings).toEqual([])
   const both = await run(together(wrongInteger, wrongText), known)
   expect(new Set(both.types)).toEqual(new Set(['VARCHAR']))
+})
+
+const unreadable = (type: string) => wrongCells(type, (cell) => `not ${type}: at ${cell}`)
+const inCopy =
+  (lie: Lie): Lie =>
+  (sql, outcome, sent) =>
+    sent?.delivery === 'copy' ? lie(sql, outcome) : undefined
+const copied = (values: string) => `-- @delivery copy\nSELECT ${values};\n`
+
+test('types that were unreadable in COPY are accepted there with any value, and nowhere else', async () => {
+  const faulty = together(unreadable('DATE'), unreadable('TIME'))
+  const seen = copied("'2000-01-01'::DATE") + copied("'12:00:00'::TIME")
+  const known = (await run(inCopy(faulty), [], seen)).findings.map(acceptedAs)
+  expect(known).toMatchObject([
+    { known: { match: { format: 'copy' }, also: ['TIME: a value became no value (copy)'] } },
+  ])
+  const others = ["'2001-01-01'::DATE", "'13:00:00'::TIME, 1"]
+  expect((await run(inCopy(faulty), known, others.map(copied).join(''))).findings).toEqual([])
+  const plain = others.map((values) => `SELECT ${values};`).join('\n')
+  expect((await run(faulty, known, plain)).types.toSorted()).toEqual(['DATE', 'TIME'])
+})
+
+test('a type that was unreadable in a plain result is accepted in COPY, too', async () => {
+  const value = "'2000-01-01'::DATE"
+  const known = (await run(unreadable('DATE'), [], `SELECT ${value};`)).findings.map(acceptedAs)
+  expect((await run(unreadable('DATE'), known, copied("'2001-01-01'::DATE"))).findings).toEqual([])
 })

@@ -3,8 +3,6 @@ import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { wire } from '../../../oracles/wire/wire.js'
-import { parseCase } from '../../../src/cases/case-file.js'
-import { KnownDifferences } from '../../../src/findings/accepted/known-differences.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
 import { textReader } from '../../../src/values/postgres/from-pg-text.js'
 import {
@@ -239,39 +237,6 @@ test('a server that drops every primary key does not hide a lost row by that', a
   expect(cases[1]).toContain('PRIMARY KEY')
 })
 
-test.each([
-  ['a plain result', '', []],
-  ['COPY', '-- @delivery copy\n', ["SELECT '12:00:00'::TIME"]],
-])('other types that were unreadable in %s are accepted only there', async (_, delivery, left) => {
-  const { header, plan } = parseCase(
-    `-- goldeneye case 1
--- known: #7
--- reason: a test
--- match: kind=value skeleton="SELECT VARCHAR::DATE" shows="DATE: a value became no value"
--- also: ["TIME: a value became no value","UUID: a value became no value"]
-${delivery}SELECT '2000-01-01'::DATE;`,
-    'a.sql',
-  )
-  const all = header.known
-    ? [{ name: 'a', file: 'a', known: header.known, case: { header, plan } }]
-    : []
-  const lie = together(
-    wrongCells('TIME', (cell) => (cell.startsWith('12') ? 'not TIME: noon' : cell)),
-    wrongCells('UUID', () => 'not UUID: an id'),
-  )
-  const text = `SELECT '12:00:00'::TIME;
--- @delivery copy
-SELECT '12:00:00'::TIME, '${'0'.repeat(32)}'::UUID;`
-  const { cases, accepted } = await lookedInto(
-    text,
-    lie,
-    undefined,
-    undefined,
-    new KnownDifferences(all),
-  )
-  expect({ cases, accepted }).toEqual({ cases: left, accepted: ['a'] })
-})
-
 test('a reduction keeps the writes between equal answers that the reference cannot show', async () => {
   const unread: Lie = (sql) =>
     sql.includes('FROM t')
@@ -287,4 +252,17 @@ test('a reduction keeps the writes between equal answers that the reference cann
   expect((await blind(text, HONEST, losing, [wire])).cases).toEqual([
     expect.stringContaining('0 + 1'),
   ])
+})
+
+test('a type that is unreadable in COPY does not hide a value that is unreadable in any result', async () => {
+  const text = `-- @delivery copy
+SELECT '2000-01-01'::DATE;
+SELECT '0044-03-15 (BC)'::DATE;`
+  const unreadable = wrongCells('DATE', (cell) => `not DATE: day ${cell}`)
+  const lie: Lie = (sql, outcome, sent) =>
+    sent?.delivery === 'copy' || sql.includes('BC') ? unreadable(sql, outcome) : undefined
+  expect(await lookedInto(text, lie)).toMatchObject({
+    cases: ["SELECT '2000-01-01'::DATE", "SELECT '0044-03-15 (BC)'::DATE"],
+    causes: 2,
+  })
 })

@@ -8,6 +8,7 @@ import type { Case } from '../../../model/case.js'
 import { causeOf } from '../../../model/diagnoses.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
 import type { TargetFacts } from '../../../model/target.js'
+import { readWay, wayText } from '../../../model/value-format.js'
 import { MISMATCH_KINDS } from '../../../model/verdict.js'
 import type { FindingSummary } from '../../../report/findings.js'
 import { seenKnown } from '../../../report/known.js'
@@ -19,7 +20,7 @@ import { isUnreadable } from '../../../values/compare/value-difference.js'
 
 interface RecordedFinding {
   readonly finding: FindingSummary
-  readonly run: RunSummary
+  readonly run: Pick<RunSummary, 'oracles'> & Partial<Record<'reference' | 'subject', Facts>>
 }
 
 /** What an earlier run has seen, as accepted differences: its findings, and what was accepted there. */
@@ -48,6 +49,8 @@ export interface Observed {
   readonly case: Case
   readonly sighting: DifferenceKey
   readonly stepIndex: number | undefined
+  /** Whether the case needs all that it has, such as the format of its results. */
+  readonly isMinimal?: boolean
   /** The step of a smallest case that leaves wrong rows. */
   readonly writeIndex?: number
   readonly cause?: string
@@ -71,7 +74,7 @@ export function knownCase(
   flags: { readonly anyTypes?: boolean } = {},
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
-  const { oracle, kind, types, shows, limit } = sighting
+  const { oracle, kind, types, shows, format, limit } = sighting
   // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
   const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
   const everywhere = (isUpgrade && causeMatch(sighting)) || habitMatch(sighting, found.hasRightRows)
@@ -81,6 +84,7 @@ export function knownCase(
     skeleton: sighting.skeleton,
     ...(!flags.anyTypes && { types }),
     ...(hasShows && { shows }),
+    ...(kind === 'value' && found.isMinimal && format && { format }),
     ...(limit !== undefined && { limit }),
     ...(!isUpgrade && afterOf(found)),
   }
@@ -88,9 +92,10 @@ export function knownCase(
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
   // Exact answers may differ in the next run. Only unreadable values are accepted this widely, because lost rows cannot cause them.
   const ways = kind === 'value' ? (found.shows ?? []) : []
-  const also = [...new Set(ways)].filter(
-    (one) => one !== shows && /^[\w ]+: [\w ]+$/.test(one) && isUnreadable(one),
-  )
+  const also = [...new Set(ways)].filter((text) => {
+    const way = readWay(text).shows
+    return text !== wayText(sighting) && /^[\w ]+: [\w ]+$/.test(way) && isUnreadable(way)
+  })
   const known = {
     ...said,
     applies,
@@ -119,6 +124,7 @@ export function recorded({ finding, run }: RecordedFinding): Observed | undefine
     case: parseCase(finding.case, finding.id),
     sighting: { oracle: finding.oracle, kind, ...finding.sighting },
     stepIndex: finding.mismatch.stepIndex,
+    isMinimal: finding.reduced?.minimal,
     writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
     hasRightRows:
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,

@@ -1,0 +1,28 @@
+import type { Step } from './plan.js'
+
+/** How values come where they are not the text of a result. A server has separate code for each, with faults of its own. */
+export const VALUE_FORMATS = ['binary', 'copy'] as const
+export type ValueFormat = (typeof VALUE_FORMATS)[number]
+
+export function formatOf(step: Step | undefined): ValueFormat | undefined {
+  if (step?.kind !== 'statement') return undefined
+  const { delivery, wire } = step.statement
+  if (delivery === 'copy') return 'copy'
+  return wire?.results === 'binary' || wire?.formats?.includes('1') ? 'binary' : undefined
+}
+
+/** How answers differ, and in which format. */
+export interface Way {
+  readonly shows: string
+  readonly format?: ValueFormat
+}
+
+/** Example: `DATE: a value became no value (binary)`. */
+export function wayText({ shows, format }: Way): string {
+  return format ? `${shows} (${format})` : shows
+}
+
+export function readWay(text: string): Way {
+  const format = VALUE_FORMATS.find((one) => text.endsWith(` (${one})`))
+  return { shows: format ? text.slice(0, text.lastIndexOf(' (')) : text, format }
+}
