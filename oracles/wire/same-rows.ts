@@ -35,7 +35,7 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   if (wanted !== other.length) {
     return firstDifference(
       'row-count',
-      `${wanted} rows became ${other.length}`,
+      `${wanted} row${wanted === 1 ? '' : 's'} became ${other.length}`,
       [all, other],
       ignored,
     )

@@ -68,7 +68,7 @@ export function remarksOf(
     ['Lost', summary.lost.map(lostText), '! ', 'info'],
     ['Mismatches that were not followed up', leftOpenTexts(summary), '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
-    ['Same cause', summary.groups.map(groupText), ''],
+    ['Incidents', summary.incidents.map(incidentText), '! '],
     ['Left out', notRun.filter((one) => one.isLeftOut).map(notRunText), 'left out: '],
     ['Hardly executed', hardlyExecuted(summary), '! ', 'info'],
     [
@@ -83,7 +83,7 @@ export function remarksOf(
     ['Mended', summary.mended.map(mendedText), '', 'ok'],
     ['Not executed', summary.skipped.map(countText), 'not executed: '],
     ['Sent as simple queries', summary.simplified.map(countText), 'sent as a simple query: '],
-    ['Incidents', summary.incidents.map(incidentText), '! '],
+    ['Same cause', summary.groups.map(groupText), ''],
     [
       'Coverage',
       coverageLines(summary, isShort ? NAMES_ON_TERMINAL : Number.POSITIVE_INFINITY),

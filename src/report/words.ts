@@ -160,11 +160,10 @@ export function placeOf(
   return { file: `${folder}/findings/${id}/case.sql`, line: undefined }
 }
 
-/** The values of `$1` and the others, as a comment behind their statement. */
-export function paramsText({ params }: Pick<EventStep, 'params'>): string {
-  return params === undefined
-    ? ''
-    : ` /* ${clip(visible(params), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`
+/** How a statement is sent, and the values of `$1` and the others, as a comment behind it. */
+export function howSentText(step: Pick<EventStep, 'delivery' | 'params'>): string {
+  const text = [step.delivery, step.params].filter(Boolean).join('; ')
+  return text && ` /* ${clip(visible(text), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`
 }
 
 /** Example: `step 4 of 4, session a`, as far as that is known. */

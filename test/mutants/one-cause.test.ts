@@ -16,7 +16,7 @@ import { lookIntoCase } from '../../src/findings/whole-case.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
 import { DIAGNOSES } from '../../src/model/diagnoses.js'
-import { paramsText } from '../../src/report/words.js'
+import { howSentText } from '../../src/report/words.js'
 import { judged, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { FROM, Recorded } from '../unit/findings/recorded.js'
@@ -252,7 +252,7 @@ test('a wrong value, an error and a row that stays have one cause where a binary
   const found = await lookedInto('int8-parameter-reversed', text)
   expect(found).toMatchObject({ causes: 1, diagnoses: [DIAGNOSES.binaryParameter] })
   const steps = found.record.findings.flatMap(({ trial }) => stepsShown(trial.evidence))
-  expect(steps.map(paramsText)).toContain(" /* BIGINT '1' */")
+  expect(steps.map(howSentText)).toContain(" /* extended params=binary; BIGINT '1' */")
 })
 
 test('a table that is not found after the USE of another session has that cause', async () => {

@@ -1,7 +1,7 @@
 import { LOOKS } from '../conclusion.js'
 import { type FindingSummary, isCounted } from '../findings.js'
 import { formatCount, formatDuration, plural } from '../numbers.js'
-import { remarksOf } from '../remarks.js'
+import { type Remarks, remarksOf } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { visible } from '../visible.js'
 import { changeText, nextText, replayLines, statusText, titleOf, whereText } from '../words.js'
@@ -40,18 +40,21 @@ const REMARKS_MAX = 8
 const REMARKS_OF_KIND_MAX = 5
 
 function remarkLines(summary: RunSummary, paint: Paint): readonly string[] {
-  const all = remarksOf(summary, 'terminal').flatMap(({ lines, mark, tone }) => {
-    if (mark === undefined) return []
-    const rest = lines.length - REMARKS_OF_KIND_MAX
-    const shown = [
-      ...lines.slice(0, REMARKS_OF_KIND_MAX),
-      ...(rest > 0 ? [`and ${formatCount(rest)} more`] : []),
-    ].map((line) => visible(mark + line))
-    return tone ? shown.map((line) => paint(tone, line)) : shown
-  })
-  const rest = all.length - REMARKS_MAX
-  if (rest <= 1) return all
-  return [...all.slice(0, REMARKS_MAX), `and ${plural(rest, 'more remark')} in the report`]
+  const kinds = remarksOf(summary, 'terminal').filter(({ mark }) => mark !== undefined)
+  const withAtMost = (linesMax: number) => kinds.flatMap((one) => linesOf(one, linesMax, paint))
+  const isShort = (lines: readonly string[]) => lines.length <= REMARKS_MAX + 1
+  // Many remarks of one kind must not hide the only one of the next.
+  const ways = Array.from({ length: REMARKS_OF_KIND_MAX }, (_, at) => withAtMost(at + 1))
+  const all = ways.findLast(isShort) ?? withAtMost(1)
+  if (isShort(all)) return all
+  const rest = plural(all.length - REMARKS_MAX, 'more remark')
+  return [...all.slice(0, REMARKS_MAX), `and ${rest} in the report`]
+}
+
+function linesOf({ lines, mark, tone }: Remarks, linesMax: number, paint: Paint) {
+  const rest = lines.length - linesMax
+  const all = rest > 1 ? [...lines.slice(0, linesMax), `and ${formatCount(rest)} more`] : lines
+  return all.map((line) => visible(mark + line)).map((line) => (tone ? paint(tone, line) : line))
 }
 
 export function findingBlock(

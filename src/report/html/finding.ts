@@ -8,8 +8,8 @@ import { findingRemarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { voteTable } from '../tables.js'
 import {
+  howSentText,
   kindText,
-  paramsText,
   replayLines,
   statusText,
   stepText,
@@ -81,7 +81,7 @@ function stepRow(
   step: EventStep,
   { isCulprit, isAlone }: { readonly isCulprit: boolean; readonly isAlone: boolean },
 ): Html {
-  const text = seenLines(clip(step.text, STATEMENT_LENGTH_MAX) + paramsText(step))
+  const text = seenLines(clip(step.text, STATEMENT_LENGTH_MAX) + howSentText(step))
   const [kind, glyph] = isCulprit ? ['culprit', '▶'] : ['step', ' ']
   return html`<tr class="${kind}"><td>${glyph} ${seen(step.session)}</td>
 <td class="sql">${text}</td>${!isAlone && html`<td class="answer">${seen(step.reference)}</td>`}

@@ -4,7 +4,7 @@ import { hasNoReference, type WithReference } from '../on-both.js'
 import { sideBySide, type ValueSide } from '../side-by-side.js'
 import type { RunSummary } from '../summary.js'
 import { oneLine, visible, withVisibleStrings } from '../visible.js'
-import { paramsText, statusText, stepText, targetText, titleOf, whereText } from '../words.js'
+import { howSentText, statusText, stepText, targetText, titleOf, whereText } from '../words.js'
 
 const LINE_LENGTH_MAX = 200
 const STATEMENT_LENGTH_MAX = 1_000
@@ -55,7 +55,7 @@ export function statementsOf({ steps, mismatch, case: whole }: FindingSummary): 
   return steps.slice(Math.max(0, end - STEPS_SHOWN_MAX), end).map((step) => {
     const { session, text } = step
     const sql = clip(text.trim().replace(/;$/, ''), STATEMENT_LENGTH_MAX)
-    return `${sql.split('\n').map(visible).join('\n')};${paramsText(step)}${isAlone ? '' : ` -- ${visible(session)}`}`
+    return `${sql.split('\n').map(visible).join('\n')};${howSentText(step)}${isAlone ? '' : ` -- ${visible(session)}`}`
   })
 }
 
@@ -64,7 +64,7 @@ function stepLines({ steps, mismatch }: FindingSummary, summary: WithReference):
   const first = Math.max(0, end - STEPS_SHOWN_MAX)
   const lines = steps.slice(first, end).map((step, offset) => {
     const culprit = first + offset === mismatch.stepIndex ? '▶' : ' '
-    const sql = clip(oneLine(withVisibleStrings(step.text)), LINE_LENGTH_MAX) + paramsText(step)
+    const sql = clip(oneLine(withVisibleStrings(step.text)), LINE_LENGTH_MAX) + howSentText(step)
     const sides = hasNoReference(summary) ? [step.subject] : [step.reference, step.subject]
     const answers = sides.map((text) => clip(visible(text), LINE_LENGTH_MAX / sides.length))
     return `  ${culprit} ${visible(step.session)}  ${sql}  [${answers.join(' | ')}]`

@@ -113,6 +113,26 @@ describe('the final summary', () => {
     expect(finalSummary(summary, { color: false, folder }).join('\n')).toMatch(line)
   })
 
+  test('shows the only remark of its kind beside many of others', () => {
+    const many = Array.from({ length: 9 }, (_, index) => index)
+    const lost = many.map(
+      (n) => ({ type: 'target-lost', target: `n${n}`, reason: 'gone' }) as const,
+    )
+    const notRun = many.map(
+      (index) => ({ type: 'case-not-run', workload: 'a.sql', index, because: 'a secret' }) as const,
+    )
+    const incident = {
+      type: 'incident',
+      kind: 'other',
+      target: 'lab',
+      detail: 'no schema',
+    } as const
+    const summary = summarize(numbered([started, ...lost, ...notRun, incident]))
+    const lines = finalSummary(summary, { color: false, folder })
+    expect(lines.filter((line) => line === '! and 6 more')).toHaveLength(2)
+    expect(lines.at(-3)).toMatch(/lab, no schema$/)
+  })
+
   test('begins with the conclusion and shows each finding with its command', () => {
     const lines = finalSummary(summarize(syntheticRun()), { color: false, folder })
     expect(withoutBlobs(lines.slice(0, 22).join('\n'))).toMatchInlineSnapshot(`
@@ -142,8 +162,8 @@ describe('the final summary', () => {
     expect(lines.slice(-6).join('\n')).toMatchInlineSnapshot(`
       "
       the reference runs DuckDB v1.5.6 and the subject v0.1.0: a finding may be a difference between these versions; --reference duckdb@0.1.0 compares with its own, or duckdb:path/to/libduckdb.so where npm does not have it
-      inconclusive: 5 × state: node n3 did not answer in time
       ! 37 s  target died: duckdb, killed by SIGKILL while it ran SELECT 1
+      inconclusive: 5 × state: node n3 did not answer in time
       seed 42   47 s
       report reports/a-run"
     `)
