@@ -88,6 +88,7 @@ export * from './model/workload.js'
 
 /** @internal Reading SQL, types and values. */
 
+export { hasAnswer } from './model/history.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
 export { identifierName, quoteIdentifier, quoteString } from './sql/identifiers.js'
 export { significantTokens, type Token } from './sql/lexer.js'

@@ -11,8 +11,9 @@ import {
   verdictOf,
 } from '../../src/building-blocks.js'
 import type { FirstDifference } from './first-difference.js'
-import { type DeliveredStatement, type DeliveryGroup, groupsOf, sentAt } from './groups.js'
+import { type DeliveredStatement, type DeliveryGroup, groupsOf } from './groups.js'
 import { compareSent, isRefused } from './same-answer.js'
+import { whyUnlike } from './same-state.js'
 
 export const wire = defineOracle({
   name: 'wire',
@@ -107,24 +108,12 @@ function judgePair(
 ): Verdict {
   const { firstDifference, ignored } = compareSent(first, other)
   if (!firstDifference) return agree(ignored)
-  if (!isOneStatement(evidence, first, other)) {
-    const because = 'the reference answers these two differently as well'
+  const because = whyUnlike(evidence, [first, other])
+  if (because) {
     const pair = `steps ${first.stepIndex + 1} and ${other.stepIndex + 1}`
     return agree([...ignored, { what: `${pair}, said to be one statement`, because }])
   }
   return mismatch(firstDifference, first, { other, ignored })
-}
-
-/** The plan's claim may be wrong in a reduced case. The reference then answers the two steps differently as well. */
-function isOneStatement(
-  evidence: Evidence,
-  first: DeliveredStatement,
-  other: DeliveredStatement,
-): boolean {
-  const [left, right] = [first, other].map(({ stepIndex }) =>
-    sentAt(evidence, evidence.reference, stepIndex),
-  )
-  return !left || !right || compareSent(left, right).firstDifference === undefined
 }
 
 function mismatch(

@@ -83,3 +83,9 @@ export function statusBefore(
   const { session } = records[stepIndex] ?? {}
   return records.slice(0, stepIndex).findLast((one) => one.session === session)?.status ?? 'I'
 }
+
+/** False where there is no reference, and where its bindings cannot read the answer. */
+export function hasAnswer(record: StepRecord | undefined): boolean {
+  const outcomes = record?.outcomes ?? []
+  return outcomes.length > 0 && !outcomes.some((one) => one.kind === 'error' && one.isUnread)
+}

@@ -1,10 +1,12 @@
 import type { Case } from '../../model/case.js'
 import { gravityOf, isOfRows } from '../../model/gravity.js'
-import type { History } from '../../model/history.js'
-import { type Plan, statementsOf } from '../../model/plan.js'
+import { groupBy } from '../../model/group-by.js'
+import { type History, hasAnswer } from '../../model/history.js'
+import { type Plan, type Step, statementsOf } from '../../model/plan.js'
+import type { Statement } from '../../model/statement.js'
 import type { Oracle } from '../../model/verdict.js'
 import type { CandidateResult, StillFails } from '../../reduce/search.js'
-import { isRead, statementKind } from '../../sql/statement-kind.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import {
@@ -104,14 +106,17 @@ function isOrdered(plan: Plan): boolean {
   return statementsOf(plan).some(({ sql, compare }) => compare && /\bORDER\s+BY\b/i.test(sql))
 }
 
-/** Whether rows may change between answers that have to be the same, while the reference's cannot be read to show that. */
-function writesBetweenUnread({ steps }: Plan, { records }: History): boolean {
-  const unread = steps.flatMap((step, at) => {
-    const isUnread = records[at]?.outcomes.some((one) => one.kind === 'error' && one.isUnread)
-    return isUnread && step.kind === 'statement' && step.statement.same ? at : []
-  })
-  const between = steps.slice(unread[0] ?? 0, unread.at(-1) ?? 0)
-  return between.some((step) => step.kind === 'statement' && !isRead(step.statement.sql))
+/** Whether one way to send a statement was changed without the others, and no answer of the reference shows that they still mean the same. */
+function isChangedApart(plan: Plan, original: Plan, { records }: History): boolean {
+  const isUnanswered = (step: Step, at: number) =>
+    step.kind === 'statement' && step.statement.same && !hasAnswer(records[at])
+  if (!plan.steps.some(isUnanswered)) return false
+  const textOf = ({ sql, params }: Statement) => JSON.stringify([sql, params])
+  const before = new Set(statementsOf(original).map(textOf))
+  const named = statementsOf(plan).filter(({ same }) => same)
+  return [...groupBy(named, ({ same }) => same).values()]
+    .map((all) => [...new Set(all.map(textOf))])
+    .some((texts) => texts.length > 1 && texts.some((text) => !before.has(text)))
 }
 
 function refusal(
@@ -119,6 +124,8 @@ function refusal(
   reference: History,
   { signature, original }: CandidateSettings,
 ): string | undefined {
+  if (signature.oracle === 'wire' && isChangedApart(plan, original.plan, reference))
+    return 'its ways are no longer one statement'
   if (isAbsent(reference.target)) return undefined
   const isOfValues = gravityOf(signature.mismatch) === gravityOf('value')
   if (isOfValues && listsWholeServer(plan) && !listsWholeServer(original.plan))
@@ -127,8 +134,6 @@ function refusal(
   if (signature.mismatch === 'order' && isOrdered(original.plan) && !isOrdered(plan))
     return 'no ORDER BY is left'
   if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
-  if (signature.blamesReference && writesBetweenUnread(plan, reference))
-    return 'the answers of the reference cannot be read'
   const anew = failsAnew(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)
   if (mayShow(plan, reference, signature)) return undefined

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
@@ -237,21 +237,26 @@ test('a server that drops every primary key does not hide a lost row by that', a
   expect(cases[1]).toContain('PRIMARY KEY')
 })
 
-test('a reduction keeps the writes between equal answers that the reference cannot show', async () => {
+describe('where the answers of the reference cannot be read', () => {
   const unread: Lie = (sql) =>
     sql.includes('FROM t')
       ? { kind: 'error', errorClass: 'not-sent', message: 'unread', isUnread: true }
       : undefined
-  const blind = lookingOn({ ...two, reference: lyingTarget(two.reference, unread) })
+  const blind = () => lookingOn({ ...two, reference: lyingTarget(two.reference, unread) })
   const round = (value: string) =>
-    `BEGIN;\nINSERT INTO t VALUES (${value});\n-- @same q\nSELECT c FROM t;\nROLLBACK;\n`
+    `BEGIN;\n-- @same w\nINSERT INTO t VALUES (${value});\n-- @same q\nSELECT c FROM t;\nROLLBACK;\n`
   const text = `CREATE TABLE t (c INTEGER);\n${round('1')}${round('0 + 1')}`
-  const losing = mistakenTarget(two.honest, (sql) =>
-    sql.replace(/VALUES \(0 \+ 1\)/, 'SELECT 1 LIMIT 0'),
-  )
-  expect((await blind(text, HONEST, losing, [wire])).cases).toEqual([
-    expect.stringContaining('0 + 1'),
-  ])
+
+  test('a reduction keeps the writes before two answers that must be equal', async () => {
+    const wrong = mistakenTarget(two.honest, (sql) => sql.replace('VALUES (0 + 1)', 'VALUES (2)'))
+    const { cases } = await blind()(text, HONEST, wrong, [wire])
+    expect(cases).toEqual([expect.stringMatching(/INSERT.*SELECT.*INSERT.*0 \+ 1.*SELECT/)])
+  })
+
+  test('two answers need not be equal after a write was left out before one of them', async () => {
+    const without = text.replace('-- @same w\nINSERT INTO t VALUES (0 + 1);\n', '')
+    expect((await blind()(without, HONEST, two.honest, [wire])).cases).toEqual([])
+  })
 })
 
 test('a type that is unreadable in COPY does not hide a value that is unreadable in any result', async () => {
