@@ -106,9 +106,10 @@ export function groupFindings(events: readonly RunEvent[]) {
       answers: [...new Set(finding.answers.concat(answers))],
     })
   }
-  for (const { cause, sighting } of byId.values()) {
+  for (const { cause, sighting, status } of byId.values()) {
     const first = byId.get(cause ?? '')
-    if (first && sighting)
+    // What could not be run again only looks like its cause, and says nothing of how far that reaches.
+    if (first && sighting && status !== 'unconfirmed')
       byId.set(first.id, { ...first, shows: [...first.shows, waysOf(sighting)] })
   }
   // A cause is as grave as the gravest finding that it explains.

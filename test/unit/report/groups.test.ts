@@ -88,3 +88,18 @@ test('a cause reaches to the type of another finding only if that selects one va
     'fewer rows',
   )
 })
+
+test.each([
+  ['confirmed', ['DATE: fewer rows']],
+  ['unconfirmed', []],
+] as const)('a form that is %s adds %j to how far its cause reaches', (status, shows) => {
+  const sighting = { shows: 'fewer rows', types: ['DATE'], skeleton: 'SELECT VARCHAR::DATE' }
+  const events = syntheticRun().map((event) =>
+    event.type === 'finding-closed' && event.id === 'GE-deadbeef'
+      ? { ...event, cause: 'GE-7f3a9c21', status, sighting }
+      : event,
+  )
+  expect(groupFindings(events).findings.find(({ id }) => id === 'GE-7f3a9c21')?.shows).toEqual(
+    shows,
+  )
+})
