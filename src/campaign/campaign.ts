@@ -19,6 +19,7 @@ import type { Workload, WorkloadContext } from '../model/workload.js'
 import { EARLY_WORKLOAD, QUESTIONS } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
 import { skeleton } from '../sql/skeleton.js'
+import type { Patience } from '../targets/until-back.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
@@ -68,7 +69,7 @@ export interface CampaignSettings extends Investigation {
   /** Both sides, once for each case that runs at the same time. By default one case runs after the other. */
   readonly lanes?: readonly Sides[]
   readonly pause: (ms: number) => Promise<void>
-  readonly restart?: () => Promise<void>
+  readonly restart?: Patience['restart']
   /** Milliseconds that the subject may be unreachable before it counts as lost; default: as for the reference. */
   readonly awayMsMax?: number
   /** Aborted some seconds after the time of the run, when neither side is asked anything more. */

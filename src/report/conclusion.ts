@@ -275,7 +275,8 @@ function countSentence(evidence: ConclusionFacts): string {
   return [
     `${plural(findings.filter(isCounted).length, 'finding')} after ${plural(totals.cases - questions, 'case')}`,
     ...(questions > 0 ? [plural(questions, 'small question')] : []),
-    `${plural(totals.statements, 'statement')} (${done} executed${onBoth(evidence)})`,
+    plural(totals.statements, 'statement') +
+      (totals.statements > 0 ? ` (${done} executed${onBoth(evidence)})` : ''),
     ...(totals.clientStatements > 0
       ? [`${plural(totals.clientStatements, 'statement')} of clients at once`]
       : []),

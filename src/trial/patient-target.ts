@@ -1,26 +1,17 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
 import type { Statement } from '../model/statement.js'
 import type { Scope, Session, Target } from '../model/target.js'
+import { type Patience, untilBack } from '../targets/until-back.js'
 import { AnswerTimes, isAnswer } from './answer-times.js'
 
-/** Milliseconds that a target may be unreachable before it counts as lost. A supervisor needs a few seconds. */
-export const AWAY_MS_MAX = 30_000
-const PAUSE_MS = 500
-
-/** How to wait for a target that is unreachable. */
-export interface ReconnectPolicy {
-  readonly nowMs: () => number
-  readonly pause: (ms: number) => Promise<void>
+/** How to wait for a target that is unreachable, and whom to tell. */
+export interface ReconnectPolicy extends Patience {
   /** When this signal is aborted, the wait ends and Interrupted is thrown. */
   readonly signal: AbortSignal
   /** Called once each time that the target becomes unreachable. */
   readonly onAway: (lost: TargetLost) => void
   /** Called when the target has stayed unreachable for too long. */
   readonly onGone: () => void
-  /** Restarts the target where it is down. Returns when the target is reachable, or when the restart has failed. */
-  readonly restart?: () => Promise<void>
-  /** Replaces AWAY_MS_MAX. */
-  readonly awayMsMax?: number
 }
 
 /**
@@ -66,29 +57,26 @@ export class PatientTarget implements Target {
 
   async reset(scope: Scope): Promise<void> {
     if (this.gone) throw this.gone
-    const { nowMs, pause, signal, onAway, onGone, restart, awayMsMax = AWAY_MS_MAX } = this.patience
-    if (this.isSuspect) await restart?.()
-    const startedMs = nowMs()
-    for (let isFirst = true; ; isFirst = false) {
-      try {
-        await this.times.asked(this.target.reset(scope), () => true)
-        if (this.isSuspect && isFirst && !restart) this.survived += 1
-        this.isSuspect = false
-        return
-      } catch (error) {
+    const { signal, onAway, onGone, restart } = this.patience
+    if (this.isSuspect) await restart?.('suspect')
+    let isAway = false
+    const reset = () => this.times.asked(this.target.reset(scope), () => true)
+    try {
+      await untilBack(reset, this.patience, (error) => {
         if (!(error instanceof TargetLost)) throw error
         if (signal.aborted) throw new Interrupted()
+        if (!isAway) onAway(error)
+        isAway = true
         this.hasBeenAway = true
-        if (isFirst) onAway(error)
-        if (nowMs() - startedMs > awayMsMax) {
-          this.gone = error
-          onGone()
-          throw error
-        }
-        if (isFirst) await restart?.()
-        await pause(PAUSE_MS)
-      }
+      })
+    } catch (error) {
+      if (!(error instanceof TargetLost)) throw error
+      this.gone = error
+      onGone()
+      throw error
     }
+    if (this.isSuspect && !isAway && !restart) this.survived += 1
+    this.isSuspect = false
   }
 
   async open(...where: Parameters<Target['open']>) {

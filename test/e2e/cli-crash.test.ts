@@ -136,6 +136,25 @@ test('a server that ends at a question of the probe, and a command that starts i
   expect(closed?.case).toContain('RETURNING')
 })
 
+test('a server that listens and serves nobody after a question of the probe is restarted', {
+  timeout: 900_000,
+}, async () => {
+  const place = newPlace()
+  const backWithFile = join(place.folder, 'start')
+  const at = /VALUES \(1\) RETURNING/
+  const server = await unrulyServer({ does: 'serves nobody', at, backWithFile })
+  // The command ends when the server is back, however busy the machine is.
+  const restart = `touch ${backWithFile}; while test -e ${backWithFile}; do sleep 0.1; done`
+  const args = [...SEARCH, '--restart', restart, '--subject', server.url]
+  const { code, stdout } = await goldeneye(place, args)
+  expect(code).toBe(1)
+  expect(stdout).toContain('it listens and serves nobody')
+  expect(ofType(place, 'target-lost')).toEqual([])
+  const crash = ofType(place, 'finding-closed').find(isCrash)
+  expect(crash).toMatchObject({ status: 'confirmed' })
+  expect(crash?.case).toContain('RETURNING')
+})
+
 test.each([
   ['answers late', INSERT, 'answers late'],
   ['sends errors without SQLSTATE', /SET search_path|SELECT version/, 'has no SQLSTATE'],

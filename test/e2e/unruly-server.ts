@@ -7,6 +7,8 @@ import { startServer } from '../unit/targets/lab-server.js'
 export type Manner =
   /** Its process ends: every connection is closed, and nothing listens. */
   | 'ends'
+  /** It goes on listening, and closes each connection at its first query. */
+  | 'serves nobody'
   /** Only the connection is closed. */
   | 'hangs up'
   /** It says no more on this connection, and never closes its own end, whatever the client does. */
@@ -66,6 +68,7 @@ export class UnrulyServer {
   heardMs = 0
   private server: Server | undefined
   private isSilent = false
+  private isStuck = false
   private isStopped = false
   private readonly sockets = new Set<Socket>()
   private readonly timers = new Set<NodeJS.Timeout>()
@@ -137,6 +140,7 @@ export class UnrulyServer {
       this.heardMs = Date.now()
       if (isBent && GOES_ON.has(this.options.does)) return void server.write(bytes)
       if (this.isSilent || isBent) return
+      if (this.isStuck && bytes.toString('latin1', 0, 1) === 'Q') return void client.destroy()
       if (!this.options.at.test(bytes.toString('latin1'))) return void server.write(bytes)
       this.times += 1
       if (this.times < (this.options.fromTime ?? 1)) return void server.write(bytes)
@@ -149,6 +153,13 @@ export class UnrulyServer {
     switch (this.options.does) {
       case 'ends':
         void this.endAndComeBack()
+        return
+      case 'serves nobody':
+        this.isStuck = true
+        client.destroy()
+        this.comeBack(() => {
+          this.isStuck = false
+        })
         return
       case 'hangs up':
         client.destroy()
@@ -187,9 +198,13 @@ export class UnrulyServer {
 
   private async endAndComeBack(): Promise<void> {
     const { port } = this
+    await this.end()
+    this.comeBack(() => void this.listen(port))
+  }
+
+  private comeBack(start: () => void): void {
     const { backAfterMs, backWithFile } = this.options
     const endedMs = Date.now()
-    await this.end()
     if (this.isStopped || (backAfterMs === undefined && backWithFile === undefined)) return
     const timer = setInterval(() => {
       const isTime = backAfterMs !== undefined && Date.now() - endedMs >= backAfterMs
@@ -198,7 +213,7 @@ export class UnrulyServer {
       clearInterval(timer)
       this.timers.delete(timer)
       if (backWithFile !== undefined) rmSync(backWithFile, { force: true })
-      if (!this.isStopped) void this.listen(port)
+      if (!this.isStopped) start()
     }, LOOK_MS)
     this.timers.add(timer)
   }

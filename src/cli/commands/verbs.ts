@@ -47,7 +47,7 @@ const CASES: Verbs = {
     flags: {
       ...TARGETS,
       '--restart <command>':
-        'a shell command that starts the endpoint again when a statement has ended it',
+        'a shell command that starts the endpoint again when a statement has ended or blocked it',
       Search: '',
       '--seed <number>': 'the same seed gives the same cases (default: random, printed)',
       '--workload <name>': { says: 'like the argument; may be repeated', many: true },

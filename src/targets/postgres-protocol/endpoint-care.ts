@@ -1,5 +1,6 @@
 import type { Unknown, Violation } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
+import type { Trouble } from '../until-back.js'
 
 /** Statements of goldeneye's own. The endpoint did not answer the last of them, or broke the protocol in its answer. */
 export interface UnansweredStatements {
@@ -16,8 +17,11 @@ export interface EndpointCare {
   readonly onUnanswered: ((asked: UnansweredStatements) => void) | undefined
   /** The longest time that an endpoint may be unreachable after it was reached. */
   readonly awayMsMax: number | undefined
-  /** Starts the endpoint again if it is down; returns when it can be reached, or when that has failed. */
+  /** Restarts the endpoint if this trouble needs that, and says whether it did. */
   readonly restart:
-    | ((endpoint: { readonly host: string; readonly port: number }) => Promise<void>)
+    | ((
+        endpoint: { readonly host: string; readonly port: number },
+        trouble: Trouble,
+      ) => Promise<boolean>)
     | undefined
 }

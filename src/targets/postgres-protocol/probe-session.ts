@@ -2,15 +2,12 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Reply } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
 import type { Session } from '../../model/target.js'
+import { type Patience, untilBack } from '../until-back.js'
 import type { EndpointCare } from './endpoint-care.js'
 import { isFull } from './pg-node.js'
 
 /** An endpoint answers a probe's statement at once, or never. */
 const ASK_TIMEOUT_MS = 10_000
-
-/** Milliseconds that an endpoint may take to come back after a statement has ended it. */
-const AWAY_MS_MAX = 30_000
-const PAUSE_MS = 500
 
 /** Sends the next statement on a new connection where one has ended the last: the endpoint may answer all others. */
 export class ProbeSession {
@@ -53,20 +50,15 @@ export class ProbeSession {
   }
 
   private async open(): Promise<Session> {
-    const startedMs = performance.now()
-    for (let isFirst = true; ; isFirst = false) {
-      try {
-        const session = await this.connect()
-        this.isKnown = true
-        return session
-      } catch (error) {
-        if (!this.isKnown && isFull(error)) throw error
-        const { over, awayMsMax = AWAY_MS_MAX } = this.care
-        const isOver = over?.aborted || performance.now() - startedMs > awayMsMax
-        if (isOver) throw error
-        if (isFirst) await this.care.restart?.(this.care)
-        await pause(PAUSE_MS)
-      }
+    const { care } = this
+    const patience: Patience = {
+      ...{ nowMs: () => performance.now(), pause, awayMsMax: care.awayMsMax },
+      restart: async (trouble) => (await care.restart?.(care, trouble)) === true,
     }
+    const session = await untilBack(this.connect, patience, (error) => {
+      if ((!this.isKnown && isFull(error)) || care.over?.aborted) throw error
+    })
+    this.isKnown = true
+    return session
   }
 }

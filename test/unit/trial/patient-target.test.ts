@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { Interrupted, TargetLost } from '../../../src/model/errors.js'
 import type { Target } from '../../../src/model/target.js'
-import { AWAY_MS_MAX, PatientTarget } from '../../../src/trial/patient-target.js'
+import { AWAY_MS_MAX } from '../../../src/targets/until-back.js'
+import { PatientTarget } from '../../../src/trial/patient-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
 
 const both = twoDuckDBs('patient')
@@ -24,7 +25,7 @@ function away(target: Target, times: number): Target {
 }
 
 /** Waits in no time. */
-function patient(target: Target, signal = new AbortController().signal) {
+function patient(target: Target, signal = new AbortController().signal, restartsAt = 'fails') {
   const said: string[] = []
   let nowMs = 0
   const waited = new PatientTarget(target, {
@@ -35,7 +36,7 @@ function patient(target: Target, signal = new AbortController().signal) {
     signal,
     onAway: ({ reason }) => said.push(`away: ${reason}`),
     onGone: () => said.push('gone'),
-    restart: async () => void said.push('restart'),
+    restart: async (trouble) => trouble === restartsAt && said.push('restart') > 0,
   })
   return { waited, said, elapsedMs: () => nowMs }
 }
@@ -55,6 +56,14 @@ test('one that stays away is lost for good, and nobody waits again', async () =>
   expect(waitedMs).toBeGreaterThan(AWAY_MS_MAX)
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
   expect(elapsedMs()).toBe(waitedMs)
+  expect(said).toEqual(['away: Nothing listens', 'restart', 'gone'])
+})
+
+test('one that is restarted only when it has stayed away is waited for once more', async () => {
+  const never = away(both.honest, Number.POSITIVE_INFINITY)
+  const { waited, said, elapsedMs } = patient(never, undefined, 'stays')
+  await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
+  expect(elapsedMs()).toBeGreaterThan(2 * AWAY_MS_MAX)
   expect(said).toEqual(['away: Nothing listens', 'restart', 'gone'])
 })
 

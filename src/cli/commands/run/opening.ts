@@ -1,4 +1,3 @@
-import { setTimeout as pause } from 'node:timers/promises'
 import type { SideSpecs } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
 import type { LostConnection } from '../../../execute/execute.js'
@@ -10,10 +9,8 @@ import type { TargetFacts } from '../../../model/target.js'
 import { EARLY_WORKLOAD } from '../../../report/case-tables.js'
 import { targetDescription } from '../../../report/events.js'
 import { absentTarget } from '../../../targets/absent.js'
-import { knock } from '../../../targets/postgres-protocol/connection/knock.js'
-import type { ConnectionSettings } from '../../../targets/postgres-protocol/settings/connection-settings.js'
-import { startCommand } from '../../../targets/processes/user-command.js'
 import { generic } from '../../../targets/profile/generic.js'
+import type { Patience } from '../../../targets/until-back.js'
 import type { Sides } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { openRecord, type RunFacts, type RunRecord } from '../../output/record.js'
@@ -23,6 +20,7 @@ import type { TargetIncident } from '../../sides/opened-side.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
+import { Restarter } from './restarter.js'
 import type { TimeLimit } from './time-limit.js'
 
 type Facts = Pick<RunFacts, 'facts' | 'secrets'>
@@ -37,6 +35,7 @@ export class Opening {
   )
   private readonly secrets: string[] = []
   private readonly incidents: TargetIncident[] = []
+  private readonly restarter: Restarter | undefined
   private opened: RunRecord | undefined
 
   constructor(
@@ -44,11 +43,15 @@ export class Opening {
     private readonly specs: SideSpecs,
     private readonly limit: TimeLimit,
     private readonly factsOf: (facts: Facts) => RunFacts,
-  ) {}
+  ) {
+    const say = (detail: string) =>
+      this.onIncident({ kind: 'other', target: specs.subject.name, detail })
+    this.restarter = flags.restart === undefined ? undefined : new Restarter(flags.restart, say)
+  }
 
   /** The sides, or the exit code of a run that ends here. Throws UsageError and TargetLost as openSides does. */
   async open(): Promise<{ readonly sides?: LakeRunSides; readonly exitCode: number }> {
-    const { flags, specs, limit } = this
+    const { flags, specs, limit, restarter } = this
     try {
       const sides = await whileStarting(specs, flags, () =>
         openSidesForRun(specs, this.onIncident, {
@@ -57,7 +60,7 @@ export class Opening {
           onSecret: (secret) => this.secrets.push(secret),
           onUnanswered: ({ statements, outcome }) =>
             this.losses.add(lossOfOwn(statements, outcome)),
-          restart: flags.restart === undefined ? undefined : this.restart,
+          restart: restarter && ((endpoint, trouble) => restarter.restart([endpoint], trouble)),
         }),
       )
       return { sides, exitCode: EXIT.agree }
@@ -82,18 +85,9 @@ export class Opening {
     return record
   }
 
-  restarter({ endpoints }: OpenedSides): (() => Promise<void>) | undefined {
-    if (this.flags.restart === undefined || !endpoints) return undefined
-    return async () => {
-      for (const endpoint of endpoints) await this.restart(endpoint)
-    }
-  }
-
-  private readonly restart = async (endpoint: Parameters<typeof restartBy>[1]): Promise<void> => {
-    const target = this.specs.subject.name
-    const say = (detail: string) => this.onIncident({ kind: 'other', target, detail })
-    const place = { ...endpoint, over: this.limit.end }
-    await restartBy(this.flags.restart ?? '', place, say)
+  restartOf({ endpoints }: OpenedSides): Patience['restart'] {
+    const { restarter } = this
+    return restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble))
   }
 
   private readonly onIncident = (incident: TargetIncident): void => {
@@ -128,38 +122,4 @@ export class Opening {
 
 function notReached({ name }: TargetSpec): TargetFacts {
   return { name, version: '', profile: '', address: '', nodes: [] }
-}
-
-/** How long a server may take from the command to its first answer, unless it may stay away for longer. */
-const START_MS_MAX = 60_000
-const KNOCK_TIMEOUT_MS = 2_000
-const PAUSE_MS = 100
-
-/** Starts a server that is down. Returns when it answers, when the command has failed, or when the time is over. */
-export async function restartBy(
-  command: string,
-  endpoint: Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>,
-  say: (text: string) => void,
-): Promise<void> {
-  if (await isUp(endpoint)) return
-  const state = { hasFailed: false }
-  void startCommand(command).ended.then((code) => {
-    state.hasFailed = code !== 0
-  })
-  const startedMs = performance.now()
-  const msMax = Math.max(START_MS_MAX, endpoint.awayMsMax ?? 0)
-  while (!(await isUp(endpoint))) {
-    const isLate = performance.now() - startedMs > msMax
-    if (state.hasFailed || isLate || endpoint.over?.aborted) {
-      say(state.hasFailed ? 'the command of --restart failed' : 'the server did not come back')
-      return
-    }
-    await pause(PAUSE_MS)
-  }
-}
-
-async function isUp(
-  endpoint: Pick<ConnectionSettings, 'host' | 'port' | 'over'>,
-): Promise<boolean> {
-  return (await knock(endpoint, KNOCK_TIMEOUT_MS)) === 'there'
 }

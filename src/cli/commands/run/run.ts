@@ -214,7 +214,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       grammar: duckdbGrammar,
       disturbances: opened.disturbances,
       tell: (phase) => record.within(phase),
-      restart: opening.restarter(opened),
+      restart: opening.restartOf(opened),
       awayMsMax: (isByUrl(specs.subject) ? specs.waitMs : undefined) ?? sides.profile.awayMsMax,
       own: opening.losses,
       end: limit.end,

@@ -1,0 +1,65 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { knock } from '../../../targets/postgres-protocol/connection/knock.js'
+import type { ConnectionSettings } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import { startCommand } from '../../../targets/processes/user-command.js'
+import type { Trouble } from '../../../targets/until-back.js'
+
+type Endpoint = Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>
+
+/** How long a server may take from the command to its first answer, unless it may stay away for longer. */
+const START_MS_MAX = 60_000
+/** A server that still listens gets this long to stop, unless the command ends before. */
+const STOP_MS = 2_000
+const KNOCK_TIMEOUT_MS = 2_000
+const PAUSE_MS = 100
+
+/** Runs the command of `--restart` when a server is down, or when it listens and serves nobody. */
+export class Restarter {
+  /** Whether the server has stayed unusable before. Then it is not waited for again. */
+  private wasStuck = false
+
+  constructor(
+    private readonly command: string,
+    private readonly say: (text: string) => void,
+  ) {}
+
+  async restart(endpoints: readonly Endpoint[], trouble: Trouble): Promise<boolean> {
+    let isRun = false
+    for (const endpoint of endpoints) {
+      if (await isUp(endpoint)) continue
+      await this.start(endpoint)
+      isRun = true
+    }
+    const [first] = endpoints
+    const isStuck = trouble === 'stays' || (trouble === 'fails' && this.wasStuck)
+    if (isRun || !isStuck || !first) return isRun
+    if (!this.wasStuck) this.say('it listens and serves nobody, so the command of --restart is run')
+    this.wasStuck = true
+    await this.start(first, STOP_MS)
+    return true
+  }
+
+  /** Returns when the server answers, when the command has failed, or when the time is over. */
+  private async start(endpoint: Endpoint, stopMs = 0): Promise<void> {
+    const state = { hasFailed: false }
+    const ended = startCommand(this.command).ended.then((code) => {
+      state.hasFailed = code !== 0
+    })
+    await Promise.race([ended, pause(stopMs)])
+    const startedMs = performance.now()
+    const msMax = Math.max(START_MS_MAX, endpoint.awayMsMax ?? 0)
+    while (!(await isUp(endpoint))) {
+      if (endpoint.over?.aborted) return
+      if (state.hasFailed || performance.now() - startedMs > msMax)
+        return this.say(state.hasFailed ? FAILED : 'the server did not come back')
+      await pause(PAUSE_MS)
+    }
+    if (state.hasFailed && stopMs > 0) this.say(FAILED)
+  }
+}
+
+const FAILED = 'the command of --restart failed'
+
+async function isUp(endpoint: Endpoint): Promise<boolean> {
+  return (await knock(endpoint, KNOCK_TIMEOUT_MS)) === 'there'
+}
