@@ -29,7 +29,7 @@ import { readState } from '../state-queries.js'
 import { agreeing } from './agreement.js'
 import { type CheckedEndpoint, checkEndpoint, type EndpointCheck } from './check-endpoint.js'
 import { Checkpoints } from './checkpoints.js'
-import { dropLeftovers, leftoversQuery } from './cleanup/leftovers.js'
+import { dropLeftovers, leftoversQuery, type Removal } from './cleanup/leftovers.js'
 import { psqlRemoval, psqlShell } from './cleanup/psql.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
@@ -52,7 +52,7 @@ export interface PgTargetOptions {
   readonly secrets?: SecretSource
   /** What plans may do outside their own schemas; by default what is right for a server that others use. */
   readonly containment?: ContainmentRules
-  /** How long a cancelled statement may take to stop before the connection is cut; 2000 by default. */
+  /** How long a cancelled statement may take to stop before the connection is cut; 1000 by default. */
   readonly cancelGraceMs?: number
   /** The name of what probing makes and drops; `goldeneye_probe_<pid>` by default. */
   readonly probeName?: string
@@ -69,6 +69,10 @@ export interface PgTargetOptions {
 const CANCEL_GRACE_MS = 1000
 /** Milliseconds between attempts to reach a lost endpoint. After the last one it is lost for good. */
 const RETRY_WAITS_MS = [0, 100, 200, 400, 800, 1600, 3200]
+
+/** An endpoint that cannot cancel would add the whole grace period to each hang. */
+const graceOf = ({ capabilities }: Profile) =>
+  CANCEL_GRACE_MS / (capabilities.has('cancel') ? 1 : 5)
 
 const isOwnScope = (schema: string) => /^goldeneye_[a-z0-9_]+$/.test(schema)
 
@@ -170,7 +174,11 @@ export class PgTarget implements Target {
   readonly facts: TargetFacts
   readonly control: NodeControl | undefined
   private readonly scopes = new Map<string, OpenScope>()
-  private readonly kept: string[] = []
+  /** What could not be dropped, with the reasons and a way to try again. */
+  private readonly kept: {
+    readonly why: readonly string[]
+    readonly drop: () => Promise<Removal>
+  }[] = []
   private readonly schemas = new ScopeSchemas()
   private readonly nodes: ClusterNodes
 
@@ -222,7 +230,7 @@ export class PgTarget implements Target {
 
   /** What clean() could not drop, with the reason. */
   get leftovers(): readonly string[] {
-    return this.kept
+    return this.kept.flatMap(({ why }) => why)
   }
 
   async reset(scope: Scope): Promise<void> {
@@ -303,7 +311,7 @@ export class PgTarget implements Target {
       binder: open.binder,
       containment: open.containment,
       checkpoints: open.checkpoints,
-      cancelGraceMs: this.options.cancelGraceMs ?? CANCEL_GRACE_MS,
+      cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
       shell: () => psqlShell(node.settings, scope.schema),
       wantsPostgresWords: this.options.profile.sql === 'postgres',
@@ -387,6 +395,7 @@ export class PgTarget implements Target {
     const sessions = [...this.scopes.values()].flatMap((scope) => [...scope.sessions])
     await Promise.all(sessions.map((session) => session.close()))
     for (const { binder } of this.scopes.values()) binder.removeDirectories()
+    await this.dropKept()
     await Promise.all(this.nodes.all.map((node) => node.close()))
     await this.options.catchUp?.close()
   }
@@ -445,9 +454,14 @@ export class PgTarget implements Target {
   }
 
   private async drop(node: PgNode, prefix: string, isRisky: boolean): Promise<readonly string[]> {
-    const { profile } = this.options
-    const { dropped, kept } = await dropLeftovers(node, prefix, { profile, isRisky })
-    this.kept.push(...kept)
+    const drop = () => dropLeftovers(node, prefix, { profile: this.profile, isRisky })
+    const { dropped, kept } = await drop()
+    if (kept.length > 0) this.kept.push({ why: kept, drop })
     return dropped
+  }
+
+  /** What stood in the way, such as an aborted transaction, may be gone by now. One failure ends this, because each may take long. */
+  private async dropKept(): Promise<void> {
+    while ((await this.kept.at(-1)?.drop())?.kept.length === 0) this.kept.pop()
   }
 }

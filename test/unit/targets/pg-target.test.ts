@@ -241,6 +241,16 @@ describe('the schema of a scope', () => {
     expect([target.leftovers, await target.sweep()]).toEqual([[], []])
   })
 
+  test('is dropped at the end where that failed after its case', async () => {
+    const { port } = await startServer()
+    const target = await openTarget(await losingAnswerTo("SELECT 'DETACH'", port))
+    await target.reset(SCOPE)
+    await target.clean(SCOPE)
+    expect(target.leftovers).toHaveLength(1)
+    await target.close()
+    expect([target.leftovers, await (await openTarget(port)).sweep()]).toEqual([[], []])
+  })
+
   test('is not taken over from somebody else, however often it is tried', async () => {
     const { server } = await freshSession()
     const other = await openTarget(server.port)
