@@ -12,8 +12,6 @@ import { inSubquery, onSingleNodes, otherDeliveries, type PlanVariant } from './
 import type { ReferenceVariant } from './reference-stability.js'
 import { type Attribution, type AttributionRun, decide, rightAsText, UNSENT } from './votes.js'
 
-const SUBJECT_VOTES = 2
-
 const VOTING_MS_MAX = 30_000
 
 interface ReducedMismatch extends FoundMismatch {
@@ -74,12 +72,11 @@ function ballotsOf(
   perturbed: readonly ReferenceVariant[],
 ): readonly Ballot[] {
   const { plan } = trial.evidence
-  const ofSubject = async (): Promise<Target> => subject
   const otherWays = (about: AttributionRun['about'], ways: readonly PlanVariant[]) =>
     ways.map(({ what, ...way }) => ({
       voter: `the subject ${what}`,
       about,
-      open: ofSubject,
+      open: async () => subject,
       ...way,
     }))
   const inside = hasRows(trial, mismatch.stepIndex) ? inSubquery(plan, mismatch) : undefined
@@ -98,12 +95,6 @@ function ballotsOf(
   if (mismatch.mismatch === 'hang') return ofReference
   return [
     ...ofReference,
-    ...Array.from({ length: SUBJECT_VOTES }, (_, time) => ({
-      voter: `the subject again (${time + 1} of ${SUBJECT_VOTES})`,
-      about: 'subject' as const,
-      plan,
-      open: ofSubject,
-    })),
     ...otherWays('node', onSingleNodes(plan, subject.facts.nodes)),
     ...otherWays('wire', otherDeliveries(plan, profile)),
     ...otherWays('subquery', inside ? [inside.plain] : []),

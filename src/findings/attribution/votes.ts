@@ -18,7 +18,7 @@ export interface AttributionRun {
   readonly voter: string
   readonly about:
     | ('again' | 'engine' | 'optimizer' | 'prepared' | 'version')
-    | ('subject' | 'node' | 'wire' | 'subquery' | 'as-text' | 'baseline')
+    | ('node' | 'wire' | 'subquery' | 'as-text' | 'baseline')
   readonly says: 'agrees' | 'differs' | 'unclear'
   /** What differed, or why the run proves nothing; empty where it agrees. */
   readonly detail: string
@@ -62,8 +62,6 @@ export function decide(votes: readonly AttributionRun[], suspect: AttributionFac
   const optimizer = find(['optimizer'], 'differs')
   if (optimizer) return conclude('optimizer', `${optimizer.voter} answers otherwise as well`)
   if (suspect.isViolation) return conclude('wire', 'the endpoint broke the protocol itself')
-  const subject = find(['subject'], 'agrees')
-  if (subject) return conclude('unstable', `${subject.voter} ${right}`)
   if (suspect.isFlaky) return conclude('unstable', 'it showed only in some of the repetitions')
   if (suspect.isBetweenNodes)
     return conclude('node', 'nodes of the subject disagree with each other')

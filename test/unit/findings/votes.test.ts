@@ -14,7 +14,7 @@ const SURE = { isFlaky: false, isBetweenNodes: false, isViolation: false }
 
 const EVERY: readonly AttributionRun['about'][] = [
   ...(['again', 'engine', 'optimizer', 'prepared'] as const),
-  ...(['subject', 'node', 'wire', 'subquery', 'as-text'] as const),
+  ...(['node', 'wire', 'subquery', 'as-text'] as const),
 ]
 const OF_REFERENCE = new Set<AttributionRun['about']>(['again', 'engine', 'optimizer', 'prepared'])
 
@@ -35,8 +35,7 @@ test.each<[string, Parameters<typeof votes>[0], Partial<typeof SURE>, string]>([
   ['the reference differs by threads', { engine: 'differs', wire: 'agrees' }, {}, 'engine'],
   ['the reference differs by what it keeps', { prepared: 'differs' }, {}, 'engine'],
   ['the reference differs without optimizers', { optimizer: 'differs' }, {}, 'optimizer'],
-  ['the subject agrees now and then', { subject: 'agrees', node: 'agrees' }, {}, 'unstable'],
-  ['it was flaky before', { wire: 'agrees' }, { isFlaky: true }, 'unstable'],
+  ['it was flaky before', { node: 'agrees', wire: 'agrees' }, { isFlaky: true }, 'unstable'],
   ['another node agrees', { node: 'agrees' }, {}, 'node'],
   ['the nodes disagree with each other', {}, { isBetweenNodes: true }, 'node'],
   ['another delivery agrees', { wire: 'agrees' }, {}, 'wire'],
@@ -52,7 +51,7 @@ test.each<[string, Parameters<typeof votes>[0], Partial<typeof SURE>, string]>([
 
 test('what is genuine is said with its numbers', () => {
   expect(decide(votes({ node: 'unclear' }), SURE).sentence).toBe(
-    'genuine: the reference agrees with itself in 4 of 4 votes, and the subject differs in 4 of 5',
+    'genuine: the reference agrees with itself in 4 of 4 votes, and the subject differs in 3 of 4',
   )
 })
 
