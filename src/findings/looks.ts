@@ -4,9 +4,9 @@ import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import { isOfOneValue } from '../sql/one-value.js'
-import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { UNSENT } from './attribution/votes.js'
+import { isSeveralInOne } from './identity/case-features.js'
 import {
   constantFault,
   type DifferenceKey,
@@ -39,11 +39,8 @@ export function upstreamOf(
   { kind, shows }: DifferenceKey,
   isMinimal: boolean,
 ): readonly Look[] {
-  const hasSeveral = statementsOf(plan).some(
-    ({ sql, delivery }) => delivery !== 'pipeline' && splitStatements(sql).length > 1,
-  )
   return [
-    hasSeveral && LEAVES_OUT,
+    statementsOf(plan).some(isSeveralInOne) && LEAVES_OUT,
     kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
     shows.endsWith('not UTF-8') && constantFault({ kind, shows, fault: 'binary' }),
     isMinimal && isOfStored({ kind, shows }) && STORES_WRONG,

@@ -4,10 +4,18 @@ import { statementFeatures } from '../../corpus/features/statement-features.js'
 import { typeFeatures } from '../../corpus/features/type-features.js'
 import type { StepRecord } from '../../model/history.js'
 import { type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
-import { statement } from '../../model/statement.js'
+import { type Statement, statement } from '../../model/statement.js'
 import type { Token } from '../../sql/lexer.js'
+import { splitStatements } from '../../sql/split.js'
 import { rowText } from '../../targets/row-text.js'
 import { usesOf } from './uses.js'
+
+const SEVERAL = 'several statements in one text'
+
+/** Whether the server has to split the text. In a pipeline the client does. */
+export function isSeveralInOne({ sql, delivery }: Statement): boolean {
+  return delivery !== 'pipeline' && splitStatements(sql).length > 1
+}
 
 /** Nearly every case has these, so they say nothing about its fault. */
 const USUAL =
@@ -37,13 +45,14 @@ export function featuresOfCase(
     const words = printDelivery(one)?.replace(/^(?:prepared|pipeline)/, 'extended $&')
     return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
   })
+  const hasSeveral = statementsOf(plan).some(isSeveralInOne)
   // A clause is the same in a query and in the SELECT of an INSERT; a type in a cast, a parameter and a column.
   const named = all
     .filter((one) => !USUAL.test(one))
     .map((one) =>
       one.replace(/^clause:.* /, '').replace(/^(?:cast|column|parameter|result):/, 'type:'),
     )
-  return new Set([...named, ...deliveries])
+  return new Set([...named, ...deliveries, ...(hasSeveral ? [SEVERAL] : [])])
 }
 
 /** Those of the query that reads the rows of an end state. */

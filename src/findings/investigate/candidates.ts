@@ -75,6 +75,9 @@ export function candidateRunner(
     const sides = lanes[worker] as Sides
     const side = { scope: settings.nextScope(), settings, oracles, profile: sides.profile }
     const reference = await execute(candidate.plan, sides.reference, side)
+    const isOfWays = options.signature.oracle === 'wire'
+    if (isOfWays && isChangedApart(candidate.plan, options.original.plan, reference))
+      return { fails: false, instead: 'its ways are no longer one statement' }
     const refused = refusal(candidate.plan, reference, options)
     tiers[refused === undefined ? 'subject' : 'reference'] += 1
     if (refused !== undefined) return { fails: false, instead: refused }
@@ -124,8 +127,6 @@ function refusal(
   reference: History,
   { signature, original }: CandidateSettings,
 ): string | undefined {
-  if (signature.oracle === 'wire' && isChangedApart(plan, original.plan, reference))
-    return 'its ways are no longer one statement'
   if (isAbsent(reference.target)) return undefined
   const isOfValues = gravityOf(signature.mismatch) === gravityOf('value')
   if (isOfValues && listsWholeServer(plan) && !listsWholeServer(original.plan))

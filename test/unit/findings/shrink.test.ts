@@ -155,6 +155,7 @@ SELECT 2;
   expect(result?.tiers.reference).toBe(0)
   expect(textsOf(result)).toHaveLength(2)
   expect(textsOf(result)[0]).toContain("'x'")
+  expect(textsOf(result)[1]).toBe(textsOf(result)[0])
 })
 
 test('what candidates show only beside each other is no result: then they run one by one', async () => {

@@ -271,3 +271,13 @@ SELECT '0044-03-15 (BC)'::DATE;`
     causes: 2,
   })
 })
+
+test('a server that cannot split a text is looked into once, whatever the statements', async () => {
+  const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;\n`
+  const text = `CREATE TABLE t (i INTEGER);
+${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT INTO t (i) VALUES (1), (3); DELETE FROM t WHERE i = 1')}`
+  const refusing = mistakenTarget(two.honest, (sql) =>
+    /[\w)];\s*\w/.test(sql) ? `SELECT error('syntax error at or near "INSERT"')` : sql,
+  )
+  expect((await lookedInto(text, HONEST, refusing)).cases).toHaveLength(1)
+})
