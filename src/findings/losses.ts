@@ -211,5 +211,5 @@ export function observedText(
 
 /** Makes a reason such as `Nothing listens on ...` fit into a sentence. Names in capitals stay. */
 function lowerFirst(text: string): string {
-  return /^[A-Z][a-z ]/.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
+  return /^[A-Z][a-z]* /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
 }

@@ -110,11 +110,16 @@ function filled(rows: readonly Row[]): readonly Remarks[] {
 
 /** Names each workload of which more than half fails on both sides: that they agree proves little then. */
 function hardlyExecuted(summary: RunSummary): readonly string[] {
+  // A generated case creates all that it needs.
+  const isCut = summary.findings.length > 0 && !summary.started.config.files
+  const needed = isCut
+    ? 'a statement that was left out for its finding'
+    : 'tables that are not created there'
   const advice = isUnreadable(summary)
     ? 'is it SQL for DuckDB?'
     : summary.failures.length === 0
       ? 'see below why they were not executed'
-      : 'do they need tables that are not created there?'
+      : `do they need ${needed}?`
   // Where neither has an entry, the statements were meant to fail.
   if (summary.failures.length + summary.skipped.length === 0) return []
   return summary.workloads

@@ -1,7 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
+import { openPgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
+import { parsePgUrl } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { goldeneye, newPlace, start, until } from './cli.js'
 import {
   type ErrorManner,
@@ -73,6 +75,18 @@ test.each([...MANNERS, 'has a status for each client'] as const)(
     expect(await ask(server, left)).toEqual([])
   },
 )
+
+test('an aborted transaction that no session is known to have left does not end a run', async () => {
+  const server = await sharedServer('reports errors')
+  const endpoints = parsePgUrl(server.url, { environment: {} })
+  const options = { name: 'subject', endpoints, profile: 'generic', files: undefined }
+  const target = await openPgTarget(options)
+  onTestFinished(() => target.close())
+  await ask(server, 'BEGIN')
+  await expect(ask(server, "SELECT error('no')")).rejects.toThrow()
+  await target.reset({ schema: 'goldeneye_1' })
+  await expectUsable(server)
+})
 
 const SETTINGS =
   "SELECT current_setting('search_path') AS path, current_setting('TimeZone') AS zone"

@@ -166,7 +166,7 @@ function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
 
 /** Some servers report no transaction and have one. Outside of one, each statement has another number. */
 function beginProof(begin: string): Hypothesis['proof'] {
-  const number = ['a', 'SELECT txid_current()'] as const
+  const number = ['a', 'SELECT txid_current()::VARCHAR'] as const
   const question = planOfSessions([['a', begin], number, number])
   return { question, holds: ([one, other]) => one !== other }
 }

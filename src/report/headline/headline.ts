@@ -153,6 +153,8 @@ function shortName(name: string): string {
   return name.replace('${schema}.', '').replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1')
 }
 
+const NOT_CANCELLED = 'a cancel request does not stop a statement'
+
 type Words = (finding: Headlined) => string | undefined
 
 const WORDS: Readonly<Record<string, Words>> = {
@@ -183,6 +185,12 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { mismatch } = finding
     if (mismatch.subject.startsWith('error '))
       return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
+    if (mismatch.reference.startsWith('error interrupt')) {
+      const step = stepOf(finding)
+      const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
+      const what = mismatch.subject === '0 rows' ? mismatch.summary : NOT_CANCELLED
+      return `${what}${withDelivery(step && { ...step, delivery })}`
+    }
     if (mismatch.reference.startsWith('error '))
       return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(mismatch.reference)}`
     return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`

@@ -95,7 +95,9 @@ const OF_UNSENT = ['row-count', 'crash', 'hang', 'outcome']
 
 /** The other types with which a value that is only selected has failed in the same way. */
 export function reachOf(finding: Headlined): string {
-  const { mismatch, sighting } = finding
+  const { mismatch, sighting, status } = finding
+  // What could not be run again takes in all that looks like it, whatever its cause.
+  if (status === 'unconfirmed') return ''
   if (!OF_UNSENT.includes(mismatch.mismatch) || !sighting || !isOfOneValue(sighting)) return ''
   const bare = (type: string) => visible(type.replace(/\(.*\)/s, ''))
   const own = sighting.types.map(bare)
@@ -125,8 +127,8 @@ export function listed(names: readonly string[], lengthMax = Infinity): string {
   return rest > 0 ? `${shown} and ${plural(rest, 'other')}` : shown
 }
 
-/** PostgreSQL's name for the type in `oid 25`. */
+/** PostgreSQL's name for the type in `oid 25`, or in `oid 25 modifier 0` from a server that sends no modifiers. */
 export function pgNameOf(said = ''): string | undefined {
-  const type = pgTypeOf(Number(/^oid (\d+)$/.exec(said)?.[1]))
+  const type = pgTypeOf(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
   return type && `${type.kind}${type.isArray ? '[]' : ''}`
 }

@@ -154,10 +154,10 @@ export class PgNode {
     await restoreSettings(this, false)
   }
 
-  /** Where clients share sessions, an aborted transaction refuses every new client. Each attempt ends another one. */
-  private async endAborted(): Promise<void> {
+  /** Where clients share sessions, an aborted transaction refuses every new client. Says whether there was one to end. */
+  async endAborted(): Promise<boolean> {
     const { kind } = await sharedTransaction(this.settings)
-    if (kind === 'aborted') await rollBackShared(this.settings)
+    return kind === 'aborted' && (await rollBackShared(this.settings)) !== undefined
   }
 
   /** Closes all own connections, because some servers keep what a session has changed as long as one is open. */

@@ -248,7 +248,7 @@ export class PgTarget implements Target {
       outcome = await (this.hasSchemas ? this.schemas.create(scope.schema, send) : send('SELECT 1'))
       if (!this.hasSchemas && outcome.kind !== 'unknown') return
       if (isSuccess(outcome)) return this.findHome(scope, node)
-      if (outcome.kind === 'error') break
+      if (outcome.kind === 'error' && !(await node.endAborted())) break
       // Only a new start of the server helps, and whoever calls decides how long to wait for one.
       if (outcome.kind === 'unknown' && outcome.isInvalidated) break
     }

@@ -10,8 +10,8 @@ import type { ConnectionSettings } from './settings/connection-settings.js'
 /** For the connection and all that is asked on it: the time of the run may be over by now. */
 const LOOK_MS_MAX = 2_000
 
-/** In DuckDB and PostgreSQL each statement outside of a transaction has another number. */
-const NUMBER = 'SELECT txid_current()'
+/** In DuckDB and PostgreSQL each statement outside of a transaction has another number. Not every server can send its type. */
+const NUMBER = 'SELECT txid_current()::VARCHAR'
 
 /** The open transaction in which a new client finds itself, where all clients of a server share a session. */
 export type SharedTransaction =

@@ -17,11 +17,12 @@ const CANCEL_TIMEOUT_MS = 1000
 /** Six statements, the last of which may cost the connection. */
 export async function wireCapabilities(
   session: ProfileProbeConnection,
-  isDuckDB: boolean,
+  isPostgres: boolean,
 ): Promise<ReadonlyMap<Capability, boolean>> {
   const lastOf = async (question: Statement, timeoutMs?: number) =>
     (await session.ask(question, timeoutMs)).outcomes.at(-1)
-  const long = slow(isDuckDB ? DUCKDB_STEPS : POSTGRES_STEPS)
+  // DuckDB needs a minute for the steps of PostgreSQL, and may serve nobody else meanwhile.
+  const long = slow(isPostgres ? POSTGRES_STEPS : DUCKDB_STEPS)
   const cancelled = statement(long, { wire: { cancelAfterMs: CANCEL_AFTER_MS } })
   return new Map([
     ['binary-results', isBinary258(await lastOf(BINARY_RESULT))],

@@ -30,10 +30,11 @@ export async function probeProfile(
   const found = new Map<Capability, boolean>()
   const can = async (...statements: readonly string[]) => succeeds(session, statements)
   found.set('duckdb-catalog', await can(catalogQuery(name)))
+  // As text, because a server that has a type may still fail to send it. That is a finding, and no reason to leave it out.
   const hasTypes = await anyOf(can, [
-    'SELECT 1::HUGEINT',
-    'SELECT 1::UTINYINT',
-    "SELECT {'a': [1, 2]}",
+    'SELECT 1::HUGEINT::VARCHAR',
+    'SELECT 1::UTINYINT::VARCHAR',
+    "SELECT {'a': [1, 2]}::VARCHAR",
   ])
   found.set('duckdb-types', hasTypes)
   // An endpoint that has no types of DuckDB's, but one of PostgreSQL's, gets the PostgreSQL form of statements.
@@ -68,7 +69,7 @@ export async function probeProfile(
   }
   await checkOrder(session)
   const status = await statusAfterError(session)
-  for (const [capability, isThere] of await wireCapabilities(session, hasTypes))
+  for (const [capability, isThere] of await wireCapabilities(session, sql === 'postgres'))
     found.set(capability, isThere)
   const capabilities = new Set([...found].flatMap(([one, isThere]) => (isThere ? [one] : [])))
   const learned = { ...(batches && { batches }), ...(sql && { sql }) }
@@ -92,7 +93,7 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
 
 const MARKERS = ['goldeneye 1', 'goldeneye 2']
 
-/** Tries several types, because an endpoint that runs DuckDB may be unable to send some of them. */
+/** Tries several types, because a server with a parser of its own may know only some of them. */
 async function anyOf(
   can: (sql: string) => Promise<boolean>,
   questions: readonly string[],

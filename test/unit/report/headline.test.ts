@@ -537,3 +537,18 @@ test('rows that the end of a transaction keeps only after an error say so', () =
     'the rows of t are wrong after ROLLBACK: 1 row in place of 0',
   ])
 })
+
+test('a cancel request without effect is named so, with the delivery that it needs', () => {
+  const mismatch = { mismatch: 'outcome', reference: 'error interrupt: x', subject: '9 rows' }
+  expect(headline(mismatch, { text: 'SELECT 1', delivery: 'extended cancel=50' })).toBe(
+    'a cancel request does not stop a statement in the extended protocol',
+  )
+})
+
+test('a crash that could not be run again claims no other types', () => {
+  const sighting = { skeleton: 'SELECT VARCHAR::BIT', types: ['BIT'], shows: 'lost' }
+  const reach = (status: string) =>
+    headline({ mismatch: 'crash' }, {}, { sighting, status, shows: ['DATE: lost'] })
+  expect(reach('confirmed')).toContain('also with values of type DATE')
+  expect(reach('unconfirmed')).not.toContain('DATE')
+})
