@@ -2,8 +2,11 @@
 export const AWAY_MS_MAX = 30_000
 const PAUSE_MS = 500
 
-/** `suspect`: a connection was lost. `fails`: the target cannot be used just now. `stays`: it has not come back in time. */
-export type Trouble = 'suspect' | 'fails' | 'stays'
+/**
+ * `doubt`: only a target that is down needs a restart. The others follow a statement without an answer: it `fails` just now, or it
+ * `stays` unusable for too long.
+ */
+export type Trouble = 'doubt' | 'fails' | 'stays'
 
 /** How to wait for a target that cannot be used. */
 export interface Patience {

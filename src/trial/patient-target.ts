@@ -58,11 +58,16 @@ export class PatientTarget implements Target {
   async reset(scope: Scope): Promise<void> {
     if (this.gone) throw this.gone
     const { signal, onAway, onGone, restart } = this.patience
-    if (this.isSuspect) await restart?.('suspect')
+    if (this.isSuspect) await restart?.('doubt')
     let isAway = false
     const reset = () => this.times.asked(this.target.reset(scope), () => true)
+    // A server that only turns us away, as a full one does, may be serving others.
+    const patience: Patience = {
+      ...this.patience,
+      restart: restart && ((trouble) => restart(this.isSuspect ? trouble : 'doubt')),
+    }
     try {
-      await untilBack(reset, this.patience, (error) => {
+      await untilBack(reset, patience, (error) => {
         if (!(error instanceof TargetLost)) throw error
         if (signal.aborted) throw new Interrupted()
         if (!isAway) onAway(error)

@@ -53,7 +53,8 @@ export class ProbeSession {
     const { care } = this
     const patience: Patience = {
       ...{ nowMs: () => performance.now(), pause, awayMsMax: care.awayMsMax },
-      restart: async (trouble) => (await care.restart?.(care, trouble)) === true,
+      restart: async (trouble) =>
+        (await care.restart?.(care, this.isKnown ? trouble : 'doubt')) === true,
     }
     const session = await untilBack(this.connect, patience, (error) => {
       if ((!this.isKnown && isFull(error)) || care.over?.aborted) throw error

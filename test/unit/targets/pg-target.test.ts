@@ -15,6 +15,7 @@ import {
   type PgTargetOptions,
 } from '../../../src/targets/postgres-protocol/pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
+import { unrulyServer } from '../../e2e/unruly-server.js'
 import { startServer } from './lab-server.js'
 
 const LIMITS = { timeoutMs: 30_000 }
@@ -158,6 +159,12 @@ test('the state is the reference’s after the same statements, and not after ot
   const [unchanged, changed] = await objects()
   expect(unchanged).toEqual(subjectState)
   expect(changed).not.toEqual(referenceState)
+})
+
+test("a server that ends the connection when it is to send DuckDB's types still has them", async () => {
+  const server = await unrulyServer({ does: 'hangs up', at: /(?:HUGEINT|UTINYINT|\]\})\0/ })
+  const { profile } = await openTarget(server.port)
+  expect([profile.capabilities.has('duckdb-types'), server.times]).toEqual([true, 0])
 })
 
 describe('what is dropped', () => {

@@ -25,7 +25,7 @@ function away(target: Target, times: number): Target {
 }
 
 /** Waits in no time. */
-function patient(target: Target, signal = new AbortController().signal, restartsAt = 'fails') {
+function patient(target: Target, signal = new AbortController().signal, restartsAt = 'doubt') {
   const said: string[] = []
   let nowMs = 0
   const waited = new PatientTarget(target, {
@@ -62,9 +62,16 @@ test('one that stays away is lost for good, and nobody waits again', async () =>
 test('one that is restarted only when it has stayed away is waited for once more', async () => {
   const never = away(both.honest, Number.POSITIVE_INFINITY)
   const { waited, said, elapsedMs } = patient(never, undefined, 'stays')
+  waited.isSuspect = true
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
   expect(elapsedMs()).toBeGreaterThan(2 * AWAY_MS_MAX)
   expect(said).toEqual(['away: Nothing listens', 'restart', 'gone'])
+})
+
+test('one that listens is not restarted unless it has left a statement without an answer', async () => {
+  const { waited, said } = patient(away(both.honest, Number.POSITIVE_INFINITY), undefined, 'stays')
+  await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
+  expect(said).toEqual(['away: Nothing listens', 'gone'])
 })
 
 test('when the time of the run is over, nobody waits', async () => {
