@@ -1,4 +1,5 @@
 import type { Known } from '../model/known.js'
+import { VALUE_FORMATS } from '../model/value-format.js'
 import { printConditions, readConditions } from './known-conditions.js'
 import { printMatch, readMatch } from './known-match-line.js'
 import { printOneLine, readOneLine } from './one-line-text.js'
@@ -28,9 +29,9 @@ const HINTS: Readonly<Record<LineName, string>> = {
   expires: '`-- expires: 2027-02-01`, the last day on which nobody has to look',
   applies: '`-- applies: profile=duckgres version<0.32 oracle=wire`, all of which must hold',
   match:
-    '`-- match: oracle=differential kind=type,value skeleton="SELECT sum(i1) FROM i2" types="DECIMAL(38,2)"`; kind=any is every kind',
+    '`-- match: oracle=differential kind=type,value skeleton="SELECT sum(i1) FROM i2" types="DECIMAL(38,2)"`; kind=any is every kind, and a format is binary or copy',
   answers: '`-- answers: 0f3a9c21b7de`, which `known add` writes',
-  also: '`-- also: ["DATE: a value became no value"]`, which `known add` writes',
+  also: '`-- also: ["DATE: a value became no value (copy)"]`, which `known add` writes',
 }
 
 const CAUSE_HINT =
@@ -45,7 +46,8 @@ export function readKnownLine(
   const name = found[1] as LineName
   const value = READERS[name]((found[2] ?? '').trim())
   // Earlier versions wrote no such lines, so that any other text is a comment of a person.
-  if ((name === 'answers' || name === 'also') && value === undefined) return undefined
+  const isComment = name === 'answers' || (name === 'also' && !found[2]?.startsWith('["'))
+  if (isComment && value === undefined) return undefined
   const isOnlyCause =
     name === 'match' && !value && readMatch((found[2] ?? '').replace(/ cause=.*/, ''))
   if (isOnlyCause) return { write: CAUSE_HINT }
@@ -65,7 +67,8 @@ const READERS: Readonly<Record<LineName, (text: string) => unknown>> = {
   also: (text) => (LIST_OF_TEXTS.test(text) ? JSON.parse(text) : undefined),
 }
 
-const LIST_OF_TEXTS = /^\["[\w :()]+"(?:, ?"[\w :()]+")*\]$/
+const WAY = String.raw`"[\w ]+: [\w ]+(?: \((?:${VALUE_FORMATS.join('|')})\))?"`
+const LIST_OF_TEXTS = new RegExp(String.raw`^\[${WAY}(?:, ?${WAY})*\]$`)
 
 function readWords(text: string): string | undefined {
   const words = readOneLine(text)

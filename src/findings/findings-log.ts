@@ -76,6 +76,9 @@ export class FindingsLog implements FindingsRecord {
     const events = findingEvents(finding, nameOf(this.opened), where)
     for (const event of withholding?.finding(events, finding.trial.evidence) ?? events)
       this.emit(event)
+    // The smallest case may have another type than the value that was seen, as TIMESTAMP in place of DATE.
+    if (difference.key.kind === 'value' && finding.status === 'confirmed')
+      this.again(cause, { trial, difference, from })
   }
 
   again(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {

@@ -65,7 +65,7 @@ export function remarksOf(
     ['Versions', [versionsText(summary)], ''],
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
-    ['Lost', summary.lost.map(lostText), '! ', 'info'],
+    ['Lost', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
     ['Mismatches that were not followed up', leftOpenTexts(summary), '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
     ['Incidents', summary.incidents.map(incidentText), '! '],
@@ -149,9 +149,9 @@ function countText({ what, because, count }: RunSummary['skipped'][number]): str
   return `${plural(count, what)}, ${because}`
 }
 
-function incidentText({ t, kind, target, detail }: RunSummary['incidents'][number]): string {
+function incidentText({ t, kind, target, detail, times }: RunSummary['incidents'][number]): string {
   const event = kind === 'other' ? '' : `${kind.replace('-', ' ')}: `
-  return `${formatDuration(t)}  ${event}${target}, ${detail}`
+  return `${formatDuration(t)}  ${event}${target}, ${detail}${times ? ` (${times} times)` : ''}`
 }
 
 const MATTERED_MAX = 20
@@ -212,9 +212,12 @@ export function doubtLines(
   return rest > 0 ? [...lines, `${formatCount(rest)} for ${others}, all in report.json`] : lines
 }
 
-function lostText({ target, reason }: RunSummary['lost'][number]): string {
-  const next = target.includes('://')
-    ? '; with --restart COMMAND, a run starts it again and goes on'
-    : ''
-  return `${target} is lost: ${reason}${next}`
+function lostText(
+  { target, reason }: RunSummary['lost'][number],
+  { incidents }: RunSummary,
+): string {
+  const next = incidents.some(({ kind }) => kind === 'node-restarted')
+    ? 'does the command of --restart end the old process and start a new one?'
+    : 'with --restart COMMAND, a run starts it again and goes on'
+  return `${target} is lost: ${reason}${target.includes('://') ? `; ${next}` : ''}`
 }

@@ -1,4 +1,5 @@
 import { UsageError } from '../model/errors.js'
+import { groupBy } from '../model/group-by.js'
 import { caseTables } from './case-tables.js'
 import { conclude } from './conclusion.js'
 import { type EventOf, type EventType, factsOf, type RunEvent } from './events.js'
@@ -29,7 +30,7 @@ export function summarize(events: readonly RunEvent[]) {
     notRun: unrepeated(of(events, 'case-not-run')),
     /** Cases that agree now although they showed a mismatch when they were recorded. */
     mended: of(events, 'case-finished').filter((event) => event.mended !== undefined),
-    incidents: unrepeated(of(events, 'incident')),
+    incidents: counted(of(events, 'incident')),
     changes: of(events, 'version-change'),
     lost: of(events, 'target-lost'),
     known: knownSummaries(events),
@@ -58,6 +59,15 @@ export function summarize(events: readonly RunEvent[]) {
 /** Each process of a run that went on, or that ran on several machines, says the same about its sides. */
 function unrepeated<T extends RunEvent>(events: readonly T[]): readonly T[] {
   return [...new Map(events.map((event) => [JSON.stringify(factsOf(event)), event])).values()]
+}
+
+/** Says how often a process has died or was restarted. */
+function counted(all: readonly EventOf<'incident'>[]) {
+  const alike = groupBy(all, (event) => JSON.stringify(factsOf(event)))
+  return unrepeated(all).map((one) => {
+    const times = one.kind === 'other' ? 1 : (alike.get(JSON.stringify(factsOf(one)))?.length ?? 1)
+    return { ...one, ...(times > 1 && { times }) }
+  })
 }
 
 function canaryOf(all: readonly EventOf<'canary'>[]): boolean | undefined {

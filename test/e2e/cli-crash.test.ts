@@ -145,14 +145,25 @@ test('a server that listens and serves nobody after a question of the probe is r
   const server = await unrulyServer({ does: 'serves nobody', at, backWithFile })
   // The command ends when the server is back, however busy the machine is.
   const restart = `touch ${backWithFile}; while test -e ${backWithFile}; do sleep 0.1; done`
-  const args = [...SEARCH, '--restart', restart, '--subject', server.url]
+  const args = [...SEARCH, '--wait', '10s', '--restart', restart, '--subject', server.url]
   const { code, stdout } = await goldeneye(place, args)
   expect(code).toBe(1)
   expect(stdout).toContain('it listens and serves nobody')
+  expect(stdout).toMatch(/the command of --restart was run \(\d+ times\)/)
   expect(ofType(place, 'target-lost')).toEqual([])
   const crash = ofType(place, 'finding-closed').find(isCrash)
   expect(crash).toMatchObject({ status: 'confirmed' })
   expect(crash?.case).toContain('RETURNING')
+})
+
+test('a command of --restart that does not help is named as the next thing to look at', {
+  timeout: 900_000,
+}, async () => {
+  const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/ })
+  const args = [...SEARCH, '--restart', 'exit 7', '--subject', server.url]
+  const { stdout } = await goldeneye(newPlace(), args)
+  expect(stdout).toContain('the command of --restart failed with exit code 7')
+  expect(stdout).toContain('does the command of --restart end the old process')
 })
 
 test.each([

@@ -53,7 +53,10 @@ function remarkLines(summary: RunSummary, paint: Paint): readonly string[] {
 
 function linesOf({ lines, mark, tone }: Remarks, linesMax: number, paint: Paint) {
   const rest = lines.length - linesMax
-  const all = rest > 1 ? [...lines.slice(0, linesMax), `and ${formatCount(rest)} more`] : lines
+  const all =
+    rest > 1
+      ? [...lines.slice(0, linesMax), `and ${formatCount(rest)} more of this kind in the report`]
+      : lines
   return all.map((line) => visible(mark + line)).map((line) => (tone ? paint(tone, line) : line))
 }
 

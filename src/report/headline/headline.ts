@@ -53,7 +53,8 @@ export function headlineOf(asLogged: Headlined): string {
   const stale = staleCause(finding.diagnosis)
   if (stale) return `${stale}; a short case written for this fault shows it`
   const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
-  const sentence = rowsLeft(finding) ?? ofKind?.(finding) ?? mismatch.summary
+  const sentence =
+    rowsLeft(finding) ?? notCancelled(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
   const said = [
@@ -153,7 +154,16 @@ function shortName(name: string): string {
   return name.replace('${schema}.', '').replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1')
 }
 
-const NOT_CANCELLED = 'a cancel request does not stop a statement'
+/** Where the reference has stopped at a cancel request, and the subject has ended well or not at all. */
+function notCancelled(finding: Headlined): string | undefined {
+  const { mismatch, summary, reference, subject } = finding.mismatch
+  const isOn = mismatch === 'hang' || (mismatch === 'outcome' && !subject.startsWith('error '))
+  if (!isOn || !reference.startsWith('error interrupt')) return undefined
+  const step = stepOf(finding)
+  const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
+  const what = subject === '0 rows' ? summary : 'a cancel request does not stop a statement'
+  return `${what}${withDelivery(step && { ...step, delivery })}`
+}
 
 type Words = (finding: Headlined) => string | undefined
 
@@ -185,12 +195,6 @@ const WORDS: Readonly<Record<string, Words>> = {
     const { mismatch } = finding
     if (mismatch.subject.startsWith('error '))
       return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
-    if (mismatch.reference.startsWith('error interrupt')) {
-      const step = stepOf(finding)
-      const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
-      const what = mismatch.subject === '0 rows' ? mismatch.summary : NOT_CANCELLED
-      return `${what}${withDelivery(step && { ...step, delivery })}`
-    }
     if (mismatch.reference.startsWith('error '))
       return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(mismatch.reference)}`
     return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`

@@ -67,7 +67,7 @@ function stepLines({ steps, mismatch }: FindingSummary, summary: WithReference):
     const sql = clip(oneLine(withVisibleStrings(step.text)), LINE_LENGTH_MAX) + howSentText(step)
     const sides = hasNoReference(summary) ? [step.subject] : [step.reference, step.subject]
     const answers = sides.map((text) => clip(visible(text), LINE_LENGTH_MAX / sides.length))
-    const said = answers.some(Boolean) ? `  [${answers.join(' | ')}]` : ''
+    const said = answers.some(Boolean) ? `  [${answers.map((one) => one || '–').join(' | ')}]` : ''
     return `  ${culprit} ${visible(step.session)}  ${sql}${said}`
   })
   return first > 0 ? [`    … ${first} steps before`, ...lines] : lines

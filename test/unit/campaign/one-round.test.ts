@@ -118,3 +118,10 @@ test('a type that was unreadable in a plain result is accepted in COPY, too', as
   const known = (await run(unreadable('DATE'), [], `SELECT ${value};`)).findings.map(acceptedAs)
   expect((await run(unreadable('DATE'), known, copied("'2001-01-01'::DATE"))).findings).toEqual([])
 })
+
+test('the type that was seen is accepted, too, where the smallest case has another one', async () => {
+  const faulty = together(unreadable('DATE'), unreadable('TIMESTAMP'))
+  const { findings, types } = await run(faulty, [], "SELECT 1, DATE '1999-12-31' FROM range(2);")
+  expect(types).toEqual(['TIMESTAMP'])
+  expect(findings.map(acceptedAs)[0]?.known.also).toEqual(['DATE: a value became no value'])
+})

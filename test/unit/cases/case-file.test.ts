@@ -120,6 +120,10 @@ test('a case file with CRLF line ends says the same', () => {
 test.each([
   ['-- goldeneye case 2\nSELECT 1;', 'x:1: case format 2 is not known.'],
   ['-- goldeneye case 1\n-- from: nowhere\nSELECT 1;', 'x:2: this header line is malformed.'],
+  [
+    '-- goldeneye case 1\n-- also: ["DATE: lost (csv)"]\nSELECT 1;',
+    'x:2: this header line is malformed.',
+  ],
   ['-- goldeneye case 1\n-- @sesion b\nSELECT 1;', 'x:2: @sesion is not a directive.'],
   ['-- @session\nSELECT 1;', 'x:1: "" is no value of @session.'],
   ['-- @node near\nSELECT 1;', 'x:1: "near" is no value of @node.'],

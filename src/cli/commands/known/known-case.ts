@@ -8,7 +8,7 @@ import type { Case } from '../../../model/case.js'
 import { causeOf } from '../../../model/diagnoses.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
 import type { TargetFacts } from '../../../model/target.js'
-import { readWay, wayText } from '../../../model/value-format.js'
+import { formatOf, readWay, wayText } from '../../../model/value-format.js'
 import { MISMATCH_KINDS } from '../../../model/verdict.js'
 import type { FindingSummary } from '../../../report/findings.js'
 import { seenKnown } from '../../../report/known.js'
@@ -91,7 +91,9 @@ export function knownCase(
   const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
   // Exact answers may differ in the next run. Only unreadable values are accepted this widely, because lost rows cannot cause them.
-  const ways = kind === 'value' ? (found.shows ?? []) : []
+  // An older log has no formats, and what was seen only in COPY would be accepted everywhere.
+  const hasFormats = format === formatOf(whole.plan.steps[found.stepIndex ?? -1])
+  const ways = kind === 'value' && hasFormats ? (found.shows ?? []) : []
   const also = [...new Set(ways)].filter((text) => {
     const way = readWay(text).shows
     return text !== wayText(sighting) && /^[\w ]+: [\w ]+$/.test(way) && isUnreadable(way)

@@ -25,7 +25,7 @@ export async function knownList(flags: GivenFlags): Promise<number> {
 }
 
 function asLines({ name, known }: KnownCase, day: string): readonly string[] {
-  const { issue, reason, owner, expires, applies, match } = known
+  const { issue, reason, owner, expires, applies, match, also = [] } = known
   const until = isExpired(expires, day) ? `expired ${expires}` : `until ${expires}`
   const facts = [
     issue,
@@ -34,5 +34,8 @@ function asLines({ name, known }: KnownCase, day: string): readonly string[] {
     applies.length === 0 ? 'everywhere' : printConditions(applies),
   ]
   const below = [facts.map((fact) => visible(fact)).join('  '), visible(reason), printMatch(match)]
-  return [visible(name), ...below.map((line) => `  ${line}`)]
+  return [
+    visible(name),
+    ...[...below, ...also.map((way) => `also ${way}`)].map((line) => `  ${line}`),
+  ]
 }

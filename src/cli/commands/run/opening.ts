@@ -44,8 +44,8 @@ export class Opening {
     private readonly limit: TimeLimit,
     private readonly factsOf: (facts: Facts) => RunFacts,
   ) {
-    const say = (detail: string) =>
-      this.onIncident({ kind: 'other', target: specs.subject.name, detail })
+    const say = (detail: string, kind: TargetIncident['kind'] = 'other') =>
+      this.onIncident({ kind, target: specs.subject.name, detail })
     this.restarter = flags.restart === undefined ? undefined : new Restarter(flags.restart, say)
   }
 

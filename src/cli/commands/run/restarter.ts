@@ -20,7 +20,7 @@ export class Restarter {
 
   constructor(
     private readonly command: string,
-    private readonly say: (text: string) => void,
+    private readonly say: (detail: string, kind?: 'node-restarted') => void,
   ) {}
 
   async restart(endpoints: readonly Endpoint[], trouble: Trouble): Promise<boolean> {
@@ -33,7 +33,7 @@ export class Restarter {
     const [first] = endpoints
     const isStuck = trouble === 'stays' || (trouble === 'fails' && this.wasStuck)
     if (isRun || !isStuck || !first) return isRun
-    if (!this.wasStuck) this.say('it listens and serves nobody, so the command of --restart is run')
+    if (!this.wasStuck) this.say('it listens and serves nobody')
     this.wasStuck = true
     await this.start(first, STOP_MS)
     return true
@@ -41,24 +41,25 @@ export class Restarter {
 
   /** Returns when the server answers, when the command has failed, or when the time is over. */
   private async start(endpoint: Endpoint, stopMs = 0): Promise<void> {
-    const state = { hasFailed: false }
+    const state: { code?: number } = { code: 0 }
     const ended = startCommand(this.command).ended.then((code) => {
-      state.hasFailed = code !== 0
+      state.code = code
     })
+    const failed = () =>
+      `the command of --restart failed with ${state.code ? `exit code ${state.code}` : 'a signal'}`
+    this.say('the command of --restart was run', 'node-restarted')
     await Promise.race([ended, pause(stopMs)])
     const startedMs = performance.now()
     const msMax = Math.max(START_MS_MAX, endpoint.awayMsMax ?? 0)
     while (!(await isUp(endpoint))) {
       if (endpoint.over?.aborted) return
-      if (state.hasFailed || performance.now() - startedMs > msMax)
-        return this.say(state.hasFailed ? FAILED : 'the server did not come back')
+      if (state.code !== 0) return this.say(failed())
+      if (performance.now() - startedMs > msMax) return this.say('the server did not come back')
       await pause(PAUSE_MS)
     }
-    if (state.hasFailed && stopMs > 0) this.say(FAILED)
+    if (state.code !== 0 && stopMs > 0) this.say(failed())
   }
 }
-
-const FAILED = 'the command of --restart failed'
 
 async function isUp(endpoint: Endpoint): Promise<boolean> {
   return (await knock(endpoint, KNOCK_TIMEOUT_MS)) === 'there'

@@ -129,7 +129,7 @@ describe('the final summary', () => {
     } as const
     const summary = summarize(numbered([started, ...lost, ...notRun, incident]))
     const lines = finalSummary(summary, { color: false, folder })
-    expect(lines.filter((line) => line === '! and 6 more')).toHaveLength(2)
+    expect(lines.filter((line) => line.startsWith('! and 6 more'))).toHaveLength(2)
     expect(lines.at(-3)).toMatch(/lab, no schema$/)
   })
 
