@@ -78,10 +78,14 @@ export class FindingsLog implements FindingsRecord {
       this.emit(event)
     // The smallest case may have another type than the value that was seen, as TIMESTAMP in place of DATE.
     if (difference.key.kind === 'value' && finding.status === 'confirmed')
-      this.again(cause, { trial, difference, from })
+      this.logSeen(cause, { trial, difference, from })
   }
 
-  again(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
+  again(id: string, seen: SeenDifference): void {
+    this.logSeen(id, seen)
+  }
+
+  private logSeen(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
     const { workload, index } = from
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
