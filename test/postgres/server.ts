@@ -96,6 +96,9 @@ function settingsFor(certificate: Certificate | undefined, major: number): Serve
     autovacuum: 'off',
     synchronous_commit: 'off',
     logging_collector: 'on',
+    // Tests read one file of each format, and PostgreSQL would begin another at midnight.
+    log_rotation_age: '0',
+    log_rotation_size: '0',
     log_destination: major < 15 ? 'csvlog' : 'csvlog,jsonlog',
   }
   if (!certificate) return common
