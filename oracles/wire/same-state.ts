@@ -9,8 +9,8 @@ import { type DeliveredStatement, sentAt } from './groups.js'
 import { compareSent } from './same-answer.js'
 
 /**
- * Why two steps of one name may differ; undefined where they must not. The plan's claim is wrong once a write was left out of it, by
- * a reduction or to get behind another difference. The reference shows that, and without its answers the writes before both do.
+ * Why two steps with the same `@same` name may have different answers; undefined if they must agree. A reduction or a rerun may
+ * leave out a write before one of them. The answers of the reference show that; without them, the writes before both are compared.
  */
 export function whyUnlike(
   evidence: Evidence,

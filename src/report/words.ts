@@ -160,7 +160,7 @@ export function placeOf(
   return { file: `${folder}/findings/${id}/case.sql`, line: undefined }
 }
 
-/** How a statement is sent, and the values of `$1` and the others, as a comment behind it. */
+/** How a statement is sent, and the values of `$1` and the others, as a comment that follows the statement. */
 export function howSentText(step: Pick<EventStep, 'delivery' | 'params'>): string {
   const text = [step.delivery, step.params].filter(Boolean).join('; ')
   return text && ` /* ${clip(visible(text), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`

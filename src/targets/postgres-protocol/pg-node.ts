@@ -154,7 +154,7 @@ export class PgNode {
     await restoreSettings(this, false)
   }
 
-  /** Where clients share sessions, an aborted transaction refuses every new client. Says whether there was one to end. */
+  /** Where clients share sessions, an aborted transaction refuses every new client. Returns true if it has ended one. */
   async endAborted(): Promise<boolean> {
     const { kind } = await sharedTransaction(this.settings)
     return kind === 'aborted' && (await rollBackShared(this.settings)) !== undefined
