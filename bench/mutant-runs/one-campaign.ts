@@ -3,6 +3,7 @@ import { supportsOf } from '../../src/campaign/requirements.js'
 import { PROGRAMS, WORKLOADS } from '../../src/cli/registry.js'
 import type { OpenedSides } from '../../src/cli/sides/sides.js'
 import { clock } from '../../src/cli/surroundings.js'
+import type { Plan } from '../../src/model/plan.js'
 import type { Oracle } from '../../src/model/verdict.js'
 import type { Workload, WorkloadContext } from '../../src/model/workload.js'
 import type { EventBody } from '../../src/report/events.js'
@@ -27,6 +28,8 @@ export interface CampaignRequest {
   /** Default: as shipped. */
   readonly workloads?: readonly Workload[]
   readonly oracles?: readonly Oracle[]
+  /** Default: none, so that the workloads have to find a fault. */
+  readonly questions?: readonly Plan[]
   /** Both sides, once for each case that runs at the same time. Default: one case runs after the other. */
   readonly lanes?: readonly Sides[]
   /** Called with each event as soon as it happens. */

@@ -65,8 +65,6 @@ function cellCutAt(bytesMax: number, shown: string): ProxyMutant {
 const WHOLE_NUMBERS: ReadonlySet<PgKind | undefined> = new Set(['int2', 'int4', 'int8', 'numeric'])
 
 const WRONG_EVERY = 50
-/** Few texts are asked again after their answer has changed. */
-const STALE_EVERY = 5
 
 /** Answers that are wrong once in a while, as those of caches and races are. */
 export const AT_TIMES = {
@@ -91,9 +89,8 @@ export const AT_TIMES = {
       right.rows.length === 0 ? undefined : withRows(right, right.rows.slice(0, -1)),
   ),
   'stale-at-times': atTimes(
-    'one new answer in five is still the one that the same text got before',
+    'one new answer in fifty is still the one that the same text got before',
     staleAnswers,
-    STALE_EVERY,
   ),
   'tag-wrong-at-times': atTimes(
     'one answer in fifty has the command tag of another kind of statement',
@@ -113,7 +110,7 @@ type WrongAnswer = (right: StatementResult) => StatementResult | undefined
 const ABOUT_NAMES = /\b(?:duckdb_|pg_|information_schema|current_|pragma_|version\b)/i
 
 /** By a count, a shorter case would seem to need the statements that it counts. So it is drawn which answers are wrong. */
-function atTimes(summary: string, fault: () => WrongAnswer, every = WRONG_EVERY): ProxyMutant {
+function atTimes(summary: string, fault: () => WrongAnswer): ProxyMutant {
   return ofResultsInTurn(summary, () => {
     const wrong = fault()
     let random = 1
@@ -121,7 +118,7 @@ function atTimes(summary: string, fault: () => WrongAnswer, every = WRONG_EVERY)
       const answer = ABOUT_NAMES.test(right.sql) ? undefined : wrong(right)
       if (!answer) return right
       random = (random * 48_271) % 2_147_483_647 // The generator of Park and Miller, so that a run can be repeated.
-      return random % every === 0 ? answer : right
+      return random % WRONG_EVERY === 0 ? answer : right
     }
   })
 }

@@ -38,6 +38,7 @@ export function questionPlans(
     planOfStatements(COPY_IN),
     planOfStatements(PREPARED),
     ...reads,
+    planOfStatements(COUNTER),
     ...[SESSIONS, CHANGES, DEFINITIONS].flatMap(asked).map(planOfExample),
     ...last,
   ]
@@ -181,6 +182,18 @@ const PREPARED: readonly Statement[] = [
   ALL_COLUMNS,
   statement('ALTER TABLE t ADD COLUMN d DATE'),
   ALL_COLUMNS,
+]
+
+/** A fault of one answer in fifty shows in so many rounds with a probability of 95 %. */
+const COUNTER_ROUNDS = 150
+
+/** Workloads seldom send a query again after its answer has changed, and only that shows a stale cache. */
+const COUNTER: readonly Statement[] = [
+  statement('CREATE TABLE t AS SELECT 0 AS i'),
+  ...Array.from({ length: COUNTER_ROUNDS }, () => [
+    statement('UPDATE t SET i = i + 1'),
+    statement('SELECT i FROM t'),
+  ]).flat(),
 ]
 
 function typeQuestions(): readonly Statement[] {

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { campaignOn } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
+import { questionPlans } from '../../src/probe/questions.js'
 
 /** Most are found in the first ten cases, whatever the seed. */
 const CASES = 40
@@ -8,7 +9,6 @@ const CASES = 40
 test.each([
   ['value-wrong-at-times', ['value']],
   ['row-lost-at-times', ['row-count', 'value']],
-  ['stale-at-times', ['row-count', 'value', 'stale-read']],
   ['tag-wrong-at-times', ['tag']],
 ])('one wrong answer in fifty is a finding: %s', async (mutant, kinds) => {
   const opened = await openBoth(`lab:mutant=${mutant}`)
@@ -21,4 +21,18 @@ test.each([
   })
   const [found] = events.filter((event) => event.type === 'finding-opened')
   expect(kinds).toContain(found?.mismatch.mismatch)
+})
+
+test('one stale answer in fifty is a finding of the small questions', async () => {
+  const opened = await openBoth('lab:mutant=stale-at-times')
+  onTestFinished(() => opened.close())
+  const { events } = await campaignOn(opened, {
+    seed: 3n,
+    questions: questionPlans(() => true),
+    cases: 1,
+    maxFindings: 1,
+    reduceBudgetMs: 0,
+  })
+  const [found] = events.filter((event) => event.type === 'finding-opened')
+  expect(found).toMatchObject({ workload: 'questions', mismatch: { mismatch: 'value' } })
 })
