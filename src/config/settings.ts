@@ -31,6 +31,7 @@ export interface TargetFlags {
   readonly extensionDir?: string
   readonly unprotected?: string
   readonly wait?: string
+  readonly restart?: string
   readonly serverLog?: string
   readonly config?: string
   /** A target, or an earlier run (earlierRun). */
@@ -115,7 +116,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const subjectText = flagOr(flags.subject, 'subject', config.subject) ?? 'lab'
   const subject = resolve(subjectText, '--subject')
   const configured = config.targets[subjectText]
-  const { wait, restart, log, faults } = configured?.kind === 'pg' ? configured : {}
+  const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
   const refined = withPostgresDir(withFlags(subject, flags), flags)
   const baselineText = earlierRun(flags) ? undefined : flagOr(flags.baseline, 'baseline')
   const baseline = baselineText && withPostgresDir(resolve(baselineText, '--baseline'), flags)
@@ -137,6 +138,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     )
   const waitMs = waitOf(flags, wait, all)
   const serverLog = serverLogOf(flags, log, refined)
+  const restart = restartOf(flags, command, refined)
   const also = baseline ? { baseline } : {}
   const sides = { reference, subject: refined, ...also, passwords, extensionDirectory, unprotected }
   return { ...sides, isReferenceOpen, waitMs, restart, serverLog, faults, config }
@@ -155,6 +157,18 @@ function serverLogOf(
   )
 }
 
+function restartOf(
+  { restart }: TargetFlags,
+  configured: string | undefined,
+  subject: TargetSpec,
+): string | undefined {
+  if (restart === undefined || isByUrl(subject)) return restart ?? configured
+  throw new UsageError(
+    `--restart is for an endpoint by URL, and goldeneye looks after ${subject.name} by itself`,
+    'leave it out, or give --subject a URL',
+  )
+}
+
 function waitOf(
   flags: TargetFlags,
   configured: string | undefined,
@@ -162,8 +176,7 @@ function waitOf(
 ): number | undefined {
   const text = flagOr(flags.wait, 'wait', configured)
   if (text === undefined) return undefined
-  const isForUrl = specs.some((spec) => endpointOf(spec).kind === 'pg')
-  if (isForUrl) return parseDuration(text, '--wait', 0)
+  if (specs.some(isByUrl)) return parseDuration(text, '--wait', 0)
   // The environment variable may be set for other commands, so it is ignored here.
   if (flags.wait === undefined) return undefined
   throw new UsageError(
@@ -175,6 +188,10 @@ function waitOf(
 /** The target that is connected to and has the password: for the DuckLake client, the one that holds its catalog. */
 export function endpointOf(spec: TargetSpec): TargetSpec {
   return spec.kind === 'ducklake' ? (spec.catalog ?? spec) : spec
+}
+
+export function isByUrl(spec: TargetSpec): boolean {
+  return endpointOf(spec).kind === 'pg'
 }
 
 function specOrSuggestion(text: string, flag: string, names: readonly string[]): TargetSpec {

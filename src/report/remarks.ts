@@ -218,6 +218,6 @@ function lostText(
 ): string {
   const next = incidents.some(({ kind }) => kind === 'node-restarted')
     ? 'does the command of --restart end the old process and start a new one?'
-    : 'with --restart COMMAND, a run starts it again and goes on'
+    : 'with --restart COMMAND, goldeneye starts it again and goes on'
   return `${target} is lost: ${reason}${target.includes('://') ? `; ${next}` : ''}`
 }

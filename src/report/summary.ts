@@ -58,16 +58,19 @@ export function summarize(events: readonly RunEvent[]) {
 
 /** Each process of a run that went on, or that ran on several machines, says the same about its sides. */
 function unrepeated<T extends RunEvent>(events: readonly T[]): readonly T[] {
-  return [...new Map(events.map((event) => [JSON.stringify(factsOf(event)), event])).values()]
+  return alike(events).map((same) => same.at(-1) as T)
 }
 
 /** Says how often a process has died or was restarted. */
 function counted(all: readonly EventOf<'incident'>[]) {
-  const alike = groupBy(all, (event) => JSON.stringify(factsOf(event)))
-  return unrepeated(all).map((one) => {
-    const times = one.kind === 'other' ? 1 : (alike.get(JSON.stringify(factsOf(one)))?.length ?? 1)
-    return { ...one, ...(times > 1 && { times }) }
+  return alike(all).map((same) => {
+    const one = same.at(-1) as EventOf<'incident'>
+    return { ...one, ...(one.kind !== 'other' && same.length > 1 && { times: same.length }) }
   })
+}
+
+function alike<T extends RunEvent>(events: readonly T[]): readonly (readonly T[])[] {
+  return [...groupBy(events, (event) => JSON.stringify(factsOf(event))).values()]
 }
 
 function canaryOf(all: readonly EventOf<'canary'>[]): boolean | undefined {

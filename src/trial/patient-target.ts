@@ -9,9 +9,9 @@ export interface ReconnectPolicy extends Patience {
   /** When this signal is aborted, the wait ends and Interrupted is thrown. */
   readonly signal: AbortSignal
   /** Called once each time that the target becomes unreachable. */
-  readonly onAway: (lost: TargetLost) => void
+  readonly onAway?: (lost: TargetLost) => void
   /** Called when the target has stayed unreachable for too long. */
-  readonly onGone: () => void
+  readonly onGone?: () => void
 }
 
 /**
@@ -70,14 +70,14 @@ export class PatientTarget implements Target {
       await untilBack(reset, patience, (error) => {
         if (!(error instanceof TargetLost)) throw error
         if (signal.aborted) throw new Interrupted()
-        if (!isAway) onAway(error)
+        if (!isAway) onAway?.(error)
         isAway = true
         this.hasBeenAway = true
       })
     } catch (error) {
       if (!(error instanceof TargetLost)) throw error
       this.gone = error
-      onGone()
+      onGone?.()
       throw error
     }
     if (this.isSuspect && !isAway && !restart) this.survived += 1
@@ -86,9 +86,12 @@ export class PatientTarget implements Target {
 
   async open(...where: Parameters<Target['open']>) {
     const session = await this.times.asked(this.target.open(...where))
-    return withSend(session, (statement, limits) => {
+    return withSend(session, async (statement, limits) => {
       this.lastSent = statement
-      return this.times.send(session, statement, limits)
+      const reply = await this.times.send(session, statement, limits)
+      if (this.patience.restart && reply.outcomes.some(({ kind }) => kind === 'unknown'))
+        this.isSuspect = true
+      return reply
     })
   }
 
@@ -110,6 +113,14 @@ export class PatientTarget implements Target {
 
   get usage(): Target['usage'] {
     return this.target.usage?.bind(this.target)
+  }
+
+  get keep(): Target['keep'] {
+    return this.target.keep?.bind(this.target)
+  }
+
+  get reported() {
+    return this.target.reported
   }
 
   get control() {

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import pg from 'pg'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 import { type Event, eventsOf, goldeneye, newPlace, type Place } from './cli.js'
@@ -154,6 +155,42 @@ test('a server that listens and serves nobody after a question of the probe is r
   const crash = ofType(place, 'finding-closed').find(isCrash)
   expect(crash).toMatchObject({ status: 'confirmed' })
   expect(crash?.case).toContain('RETURNING')
+})
+
+const ENDS_AT_42 = 'CREATE TABLE t AS SELECT 1 AS i;\nSELECT i FROM t;\nSELECT i + 42 FROM t;\n'
+
+/** The arguments for a server that ends at each 42, and for a command that starts it again. */
+async function restartedAt42({ folder }: Place) {
+  writeFileSync(join(folder, 'a.sql'), ENDS_AT_42)
+  const backWithFile = join(folder, 'start')
+  const { url } = await unrulyServer({ does: 'ends', at: /\+ 42/, backWithFile })
+  return { url, args: [...PATIENT, '--subject', url, '--restart', `touch ${backWithFile}`] }
+}
+
+test('replay confirms a crash with --restart, and leaves the server up and clean', {
+  timeout: 900_000,
+}, async () => {
+  const place = newPlace()
+  const { url, args } = await restartedAt42(place)
+  const { code } = await goldeneye(place, ['replay', 'a.sql', ...args])
+  expect(code).toBe(1)
+  expect(ofType(place, 'finding-closed')).toMatchObject([
+    { status: 'confirmed', mismatch: { mismatch: 'crash' } },
+  ])
+  const client = new pg.Client(url)
+  await client.connect()
+  const left = await client.query("FROM duckdb_schemas() WHERE schema_name LIKE 'goldeneye%'")
+  await client.end()
+  expect(left.rows).toEqual([])
+})
+
+test('reduce makes a crash smaller with --restart', { timeout: 900_000 }, async () => {
+  const place = newPlace()
+  const { args } = await restartedAt42(place)
+  const { code, stdout } = await goldeneye(place, ['reduce', 'a.sql', ...args, ...LONGER])
+  expect(code).toBe(1)
+  expect(stdout).toContain('+ 42')
+  expect(stdout).not.toContain('CREATE TABLE')
 })
 
 test('a command of --restart that does not help is named as the next thing to look at', {

@@ -72,7 +72,6 @@ export interface GivenFlags extends TargetFlags, SearchFlags {
   readonly reads?: boolean
   readonly reason?: string
   readonly reporter?: string
-  readonly restart?: string
   /** True for the last run. */
   readonly resume?: string | boolean
   /** Of --resume: the run that goes on. */
@@ -130,6 +129,8 @@ export const TARGETS: Flags = {
     'send statements as they are written, also to tables that goldeneye did not make; names the database of the subject',
   '--server-log <file>':
     "the log of the server, or a command that prints it, like 'docker logs -f db': what sanitizers, panics and assertions say there is a finding",
+  '--restart <command>':
+    'a shell command that starts the endpoint again when a statement has ended or blocked it',
   ...CONFIG,
   ...WAIT,
 }

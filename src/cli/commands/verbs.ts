@@ -46,8 +46,6 @@ const CASES: Verbs = {
     takes: { '[workload...]': 'the workloads (default: all)' },
     flags: {
       ...TARGETS,
-      '--restart <command>':
-        'a shell command that starts the endpoint again when a statement has ended or blocked it',
       Search: '',
       '--seed <number>': 'the same seed gives the same cases (default: random, printed)',
       '--workload <name>': { says: 'like the argument; may be repeated', many: true },

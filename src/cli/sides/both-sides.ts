@@ -6,7 +6,8 @@ import { type Trial, tryPlan } from '../../trial/trial.js'
 import { noteLine } from '../output/lines.js'
 import { allOracles, allPrograms } from '../registry.js'
 import { clock, nextScope } from '../surroundings.js'
-import { type OpenedSides, openSides } from './sides.js'
+import { openRestartedSides } from './restarted-sides.js'
+import type { OpenedSides } from './sides.js'
 import { supportedOracles } from './supported.js'
 
 export interface BothSides {
@@ -31,7 +32,7 @@ export async function withBothSides<T>(
 ): Promise<T> {
   const { timeoutMs, signal = new AbortController().signal } = options
   const say = (text: string) => void (options.isQuiet || noteLine(text))
-  const opened = await openSides(options, ({ detail }) => say(detail))
+  const opened = await openRestartedSides(options, ({ detail }) => say(detail), signal)
   try {
     const { sides, perturbed, disturbances } = opened
     const settings = { timeoutMs, nowNs: clock.nowNs, nextScope, programs: allPrograms() }

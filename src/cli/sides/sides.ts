@@ -9,6 +9,7 @@ import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
 import type { EndpointCare } from '../../targets/postgres-protocol/endpoint-care.js'
 import { ownFolder } from '../../targets/processes/own-folder.js'
+import type { Patience } from '../../targets/until-back.js'
 import {
   differingSettings,
   mergeFunctions,
@@ -18,12 +19,15 @@ import type { Sides } from '../../trial/trial.js'
 import { nextScope } from '../surroundings.js'
 import { containmentRules } from './containment-rules.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
+import { Restarter } from './restarter.js'
 
 export interface OpenedSides {
   readonly sides: Sides
   /** The same reference with the baseline in place of the subject. */
   readonly baseline?: Sides
   readonly endpoints?: OpenedSide['endpoints']
+  /** Runs the command of `--restart` where the subject needs it. */
+  readonly restart?: Patience['restart']
   readonly perturbed: () => Promise<readonly ReferenceVariant[]>
   readonly disturbances: () => number
   readonly secrets: readonly string[]
@@ -36,8 +40,8 @@ type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 
 type OnIncident = (incident: TargetIncident) => void
 
-/** All but `over` and `onSecret` is for the subject only. */
-export interface SidesCallbacks extends Partial<EndpointCare> {
+/** `onUnanswered` is for the subject only. */
+export interface SidesCallbacks extends Partial<Pick<EndpointCare, 'over' | 'onUnanswered'>> {
   readonly onSecret?: (secret: string) => void
   readonly untimed?: SideEnvironment['untimed']
 }
@@ -66,6 +70,8 @@ export async function openSides(
     const sides = { reference, subject, profile: { ...profile, unstable, ...aborts } }
     const before = specs.baseline && (await opener.open(specs.baseline, 'baseline'))
     const lanes = [Promise.resolve<Sides>(sides)]
+    const { endpoints } = right
+    const { restarter } = opener
     return {
       sides,
       baseline: before && {
@@ -73,7 +79,8 @@ export async function openSides(
         subject: before.target,
         profile: { ...before.profile, unstable, ...aborts },
       },
-      endpoints: right.endpoints,
+      endpoints,
+      restart: restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble)),
       lanes: (count) => {
         // A report belongs to the case that runs, so there is only one.
         while (lanes.length < (subject.log ? 1 : count))
@@ -98,6 +105,7 @@ interface BothOpened {
 
 class Opener {
   readonly secrets: string[] = []
+  readonly restarter: Restarter | undefined
   disturbances = 0
   private readonly closers: (() => Promise<void>)[] = []
   private readonly folder = ownFolder('goldeneye-')
@@ -114,6 +122,10 @@ class Opener {
   ) {
     this.reference = specs.reference
     this.containment = containmentRules(specs)
+    // A restart follows from a statement and disturbs no confirmation, so it is only reported.
+    const say = (detail: string, kind: TargetIncident['kind'] = 'other') =>
+      report({ kind, target: specs.subject.name, detail })
+    this.restarter = specs.restart === undefined ? undefined : new Restarter(specs.restart, say)
   }
 
   /** The subject is first where the reference depends on it. */
@@ -174,6 +186,9 @@ class Opener {
   }
 
   private around(role: SideEnvironment['role']): SideEnvironment {
+    const { restarter } = this
+    const restart: EndpointCare['restart'] =
+      restarter && ((endpoint, trouble) => restarter.restart([endpoint], trouble))
     return {
       role,
       directory: this.folder.path,
@@ -187,7 +202,7 @@ class Opener {
       untimed: this.care.untimed ?? ((work) => work()),
       onIncident: this.onIncident,
       care: {
-        ...(role === 'subject' ? this.care : { over: this.care.over }),
+        ...(role === 'subject' ? { ...this.care, restart } : { over: this.care.over }),
         awayMsMax: this.specs.waitMs,
       },
       onSecret: (secret) => {

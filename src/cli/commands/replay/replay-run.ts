@@ -13,7 +13,8 @@ import { openRecord, type RunRecord, reportersOf } from '../../output/record.js'
 import { whileStarting } from '../../output/starting.js'
 import { allOracles, allPrograms, pick } from '../../registry.js'
 import type { TargetIncident } from '../../sides/opened-side.js'
-import { type OpenedSides, openSides } from '../../sides/sides.js'
+import { openRestartedSides } from '../../sides/restarted-sides.js'
+import type { OpenedSides } from '../../sides/sides.js'
 import { supportedOracles } from '../../sides/supported.js'
 import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
@@ -69,7 +70,7 @@ export async function replayRun(
   const onIncident = (incident: TargetIncident) =>
     record ? record.emit({ type: 'incident', ...incident }) : void early.push(incident)
   const opened = await whileStarting(settings.specs, settings.flags, () =>
-    openSides(settings.specs, onIncident),
+    openRestartedSides(settings.specs, onIncident, interrupt.signal),
   )
   try {
     record = openRecord(settings.flags, factsOf(settings, plan, opened))

@@ -10,17 +10,14 @@ import { EARLY_WORKLOAD } from '../../../report/case-tables.js'
 import { targetDescription } from '../../../report/events.js'
 import { absentTarget } from '../../../targets/absent.js'
 import { generic } from '../../../targets/profile/generic.js'
-import type { Patience } from '../../../targets/until-back.js'
 import type { Sides } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { openRecord, type RunFacts, type RunRecord } from '../../output/record.js'
 import { whileStarting } from '../../output/starting.js'
 import { type LakeRunSides, openSidesForRun } from '../../sides/lake-run.js'
 import type { TargetIncident } from '../../sides/opened-side.js'
-import type { OpenedSides } from '../../sides/sides.js'
 import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
-import { Restarter } from './restarter.js'
 import type { TimeLimit } from './time-limit.js'
 
 type Facts = Pick<RunFacts, 'facts' | 'secrets'>
@@ -35,7 +32,6 @@ export class Opening {
   )
   private readonly secrets: string[] = []
   private readonly incidents: TargetIncident[] = []
-  private readonly restarter: Restarter | undefined
   private opened: RunRecord | undefined
 
   constructor(
@@ -43,15 +39,11 @@ export class Opening {
     private readonly specs: SideSpecs,
     private readonly limit: TimeLimit,
     private readonly factsOf: (facts: Facts) => RunFacts,
-  ) {
-    const say = (detail: string, kind: TargetIncident['kind'] = 'other') =>
-      this.onIncident({ kind, target: specs.subject.name, detail })
-    this.restarter = flags.restart === undefined ? undefined : new Restarter(flags.restart, say)
-  }
+  ) {}
 
   /** The sides, or the exit code of a run that ends here. Throws UsageError and TargetLost as openSides does. */
   async open(): Promise<{ readonly sides?: LakeRunSides; readonly exitCode: number }> {
-    const { flags, specs, limit, restarter } = this
+    const { flags, specs, limit } = this
     try {
       const sides = await whileStarting(specs, flags, () =>
         openSidesForRun(specs, this.onIncident, {
@@ -60,7 +52,6 @@ export class Opening {
           onSecret: (secret) => this.secrets.push(secret),
           onUnanswered: ({ statements, outcome }) =>
             this.losses.add(lossOfOwn(statements, outcome)),
-          restart: restarter && ((endpoint, trouble) => restarter.restart([endpoint], trouble)),
         }),
       )
       return { sides, exitCode: EXIT.agree }
@@ -83,11 +74,6 @@ export class Opening {
     this.opened = record
     for (const incident of this.incidents.splice(0)) record.emit({ type: 'incident', ...incident })
     return record
-  }
-
-  restartOf({ endpoints }: OpenedSides): Patience['restart'] {
-    const { restarter } = this
-    return restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble))
   }
 
   private readonly onIncident = (incident: TargetIncident): void => {

@@ -27,9 +27,8 @@ export function runRequest(asked: GivenFlags) {
   const { workloads: configured = [] } = loadConfig(asked.config ?? configFromEnvironment())
   const names = asked.workload?.length ? asked.workload : configured
   const named = pick(allWorkloads(), names, 'workload')
-  const given = areForClients(named) ? withClients(asked) : asked
-  const { config, ...specs } = resolveSides(given)
-  const flags = specs.restart === undefined ? given : { restart: specs.restart, ...given }
+  const flags = areForClients(named) ? withClients(asked) : asked
+  const { config, ...specs } = resolveSides(flags)
   const search = resolveSearch(flags, config)
   const oracles = pick(allOracles(), flags.oracle ?? [], 'oracle')
   refuseWithoutEffect(search, named)

@@ -9,9 +9,8 @@ import { tellLateReports } from '../../../campaign/late-reports.js'
 import { Refusals } from '../../../campaign/refusals/refusals.js'
 import { supportsOf } from '../../../campaign/requirements.js'
 import { additions } from '../../../config/find-config.js'
-import { earlierRun, type SideSpecs } from '../../../config/settings.js'
+import { earlierRun, isByUrl } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
-import { UsageError } from '../../../model/errors.js'
 import { stoppedBy } from '../../../report/conclusion.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventBody } from '../../../report/events.js'
@@ -72,7 +71,6 @@ export async function run(given: GivenFlags): Promise<number> {
   if (resumed && isOver(resumed, search.durationMs))
     return reportRun(resumed.folder, reportersOf(flags))
   if (resumed) tellResumed(resumed)
-  checkRestart(flags, specs)
   reportersOf(flags) // Refuses an unknown reporter before anything is started.
   const known = await readKnownFolder(flags, config.knownDifferences)
   const named = earlierRun(flags)
@@ -139,18 +137,6 @@ export async function run(given: GivenFlags): Promise<number> {
   }
 }
 
-function checkRestart({ restart }: GivenFlags, { subject }: SideSpecs): void {
-  if (restart === undefined || isByUrl(subject)) return
-  throw new UsageError(
-    `--restart is for an endpoint by URL, and goldeneye looks after ${subject.name} by itself`,
-    'leave it out, or give --subject a URL',
-  )
-}
-
-function isByUrl(spec: TargetSpec): boolean {
-  return spec.kind === 'pg' || (spec.kind === 'ducklake' && spec.catalog?.kind === 'pg')
-}
-
 type Parts = RunRequest &
   LakeRunSides & {
     readonly record: RunRecord
@@ -214,7 +200,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       grammar: duckdbGrammar,
       disturbances: opened.disturbances,
       tell: (phase) => record.within(phase),
-      restart: opening.restartOf(opened),
+      restart: opened.restart,
       awayMsMax: (isByUrl(specs.subject) ? specs.waitMs : undefined) ?? sides.profile.awayMsMax,
       own: opening.losses,
       end: limit.end,

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { knock } from '../../../targets/postgres-protocol/connection/knock.js'
-import type { ConnectionSettings } from '../../../targets/postgres-protocol/settings/connection-settings.js'
-import { startCommand } from '../../../targets/processes/user-command.js'
-import type { Trouble } from '../../../targets/until-back.js'
+import { knock } from '../../targets/postgres-protocol/connection/knock.js'
+import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import { startCommand } from '../../targets/processes/user-command.js'
+import type { Trouble } from '../../targets/until-back.js'
 
 type Endpoint = Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>
 
