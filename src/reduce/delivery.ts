@@ -1,5 +1,10 @@
 import type { Plan, SessionSpec, Step } from '../model/plan.js'
-import type { Delivery, Statement, WireForm } from '../model/statement.js'
+import {
+  type Delivery,
+  statement as plainStatement,
+  type Statement,
+  type WireForm,
+} from '../model/statement.js'
 import { withLiterals } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
 import type { Search } from './search.js'
@@ -16,6 +21,22 @@ export async function simplifyDelivery(search: Search): Promise<void> {
       const others = indices.filter((index) => !kept.includes(index))
       return changed(plan, others, change)
     })
+  }
+}
+
+/**
+ * A statement between two in another delivery may only be needed as a message: a server may close a prepared statement at any simple
+ * query. A plain query in its place shows that, and then the case does not blame the statement.
+ */
+export async function simplifyBetween(search: Search): Promise<void> {
+  for (let index = 1; index < search.plan.steps.length - 1; index += 1) {
+    const { plan } = search
+    const [before, own, after] = [-1, 0, 1].map((by) => {
+      const step = plan.steps[index + by]
+      return step?.kind === 'statement' ? step.statement.delivery : undefined
+    })
+    if (own !== 'simple' || !before || !after || before === own || after === own) continue
+    await search.attempt(changed(plan, [index], () => plainStatement('SELECT 0')))
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Case } from '../model/case.js'
 import type { Plan } from '../model/plan.js'
 import { splitStatements } from '../sql/split.js'
-import { simplifyDelivery } from './delivery.js'
+import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
 import { lastAttempts, plansOf } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
@@ -58,6 +58,7 @@ const PHASES: readonly Phase[] = [
   { run: fewerStatements, isInside: true },
   { run: simplifySchedule },
   { run: simplifyDelivery, isInside: true },
+  { run: simplifyBetween, isInside: true },
   ...INSIDE_PHASES.map(
     (inside): Phase => ({ run: (search, { grammar }) => inside(search, grammar), isInside: true }),
   ),

@@ -388,3 +388,14 @@ test('a text of many statements keeps those that matter, before the inside of an
   // Halves of 32, and not each column of each table.
   expect(whole).toBeLessThan(32)
 })
+
+test('a statement that is only needed as a simple query between prepared ones becomes a plain one', async () => {
+  const prepared = step('a', 'SELECT 1', { delivery: 'prepared' })
+  const steps = [prepared, step('a', 'CREATE TABLE t (c INTEGER)'), prepared]
+  const isBetween = async ({ plan }: Case) =>
+    statementsOf(plan)
+      .map(({ delivery }) => delivery)
+      .join() === 'prepared,simple,prepared'
+  const result = await reduceWhile(caseOf(steps), isBetween, UNLIMITED)
+  expect(sqls(result.case.plan)[1]).toBe('SELECT 0')
+})
