@@ -3,7 +3,7 @@ import { clipLine } from '../model/clip.js'
 import type { Evidence } from '../model/history.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
-import { waysOf } from '../report/findings.js'
+import { kindAt, waysOf } from '../report/findings.js'
 import type { Sides } from '../trial/trial.js'
 import { type KnownOccurrence, knownMatched } from './accepted/known-events.js'
 import type { CaseDifference } from './differences.js'
@@ -90,10 +90,9 @@ export class FindingsLog implements FindingsRecord {
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
-    const ways = isOfAnyStatement(key) ? key.shows : waysOf(key)
-    const shows = isConsequence ? undefined : ways
-    if (this.isFirst(`${id} ${shows} ${answers}`, from))
-      this.emit({ type: 'finding-seen', id, workload, index, shows, answers })
+    const how = isConsequence ? {} : { shows: waysOf(key), at: kindAt(key, mismatch) }
+    if (this.isFirst(JSON.stringify([id, how, answers]), from))
+      this.emit({ type: 'finding-seen', id, workload, index, ...how, answers })
   }
 
   nothing(because: string, { workload, index }: CaseId): void {

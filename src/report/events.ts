@@ -308,6 +308,8 @@ const findingSeen = z.object({
   ...ofCase,
   /** How it showed there, without names and values: `DATE became oid 25`, `DATE: rounded (binary)`. */
   shows: z.string().optional(),
+  /** The kind of the statement that showed it so: `ROLLBACK`. */
+  at: z.string().optional(),
   /** Names the answers that showed it, as in finding-closed. */
   answers: z.string().optional(),
 })

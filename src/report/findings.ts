@@ -1,6 +1,7 @@
 import { gravityIn } from '../model/gravity.js'
 import { type Way, wayText } from '../model/value-format.js'
 import { isOfOneValue, type StatementForm } from '../sql/one-value.js'
+import { statementKind } from '../sql/statement-kind.js'
 import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
 
 export interface Occurrence {
@@ -21,6 +22,8 @@ export interface FindingSummary
   /** Every case that showed it, the oldest first. */
   readonly seen: readonly Occurrence[]
   readonly shows: readonly string[]
+  /** The kinds of the statements that showed it as its smallest case does. */
+  readonly seenAt: readonly string[]
   /** The names of the answers that showed it, by which a later run recognises them. Empty in older logs. */
   readonly answers: readonly string[]
 }
@@ -98,19 +101,23 @@ export function groupFindings(events: readonly RunEvent[]) {
   for (const event of events) {
     const finding = event.type === 'finding-seen' ? byId.get(event.id) : undefined
     if (event.type !== 'finding-seen' || !finding) continue
-    const { workload, index, shows, answers = [] } = event
+    const { workload, index, answers = [] } = event
     const isSeen = finding.seen.some((one) => one.workload === workload && one.index === index)
     const seen = isSeen ? finding.seen : [...finding.seen, { workload, index }]
     byId.set(event.id, {
-      ...{ ...finding, seen, shows: [...finding.shows, ...(shows ? [shows] : [])] },
+      ...withWay(finding, event),
+      seen,
       answers: [...new Set(finding.answers.concat(answers))],
     })
   }
-  for (const { cause, sighting, status } of byId.values()) {
+  for (const { cause, sighting, status, mismatch } of byId.values()) {
     const first = byId.get(cause ?? '')
     // What could not be run again only looks like its cause, and says nothing of how far that reaches.
     if (first && sighting && status !== 'unconfirmed')
-      byId.set(first.id, { ...first, shows: [...first.shows, waysOf(sighting)] })
+      byId.set(
+        first.id,
+        withWay(first, { shows: waysOf(sighting), at: kindAt(sighting, mismatch) }),
+      )
   }
   // A cause is as grave as the gravest finding that it explains.
   const gravest = [...byId.values()].toSorted(
@@ -120,6 +127,24 @@ export function groupFindings(events: readonly RunEvent[]) {
   // What makes the run fail comes first, the gravest before the others.
   const findings = [...all.filter(isCounted), ...all.filter((one) => !isCounted(one))]
   return { groups: groupsOf(findings), findings, open }
+}
+
+function withWay(
+  finding: FindingSummary,
+  { shows, at }: Pick<EventOf<'finding-seen'>, 'shows' | 'at'>,
+): FindingSummary {
+  if (shows === undefined) return finding
+  const { sighting, seenAt } = finding
+  const isNew = at && sighting && shows === waysOf(sighting) && !seenAt.includes(at)
+  return { ...finding, shows: [...finding.shows, shows], seenAt: isNew ? [...seenAt, at] : seenAt }
+}
+
+/** The kind of the statement with a mismatch. Undefined for the end state, and for a text of which any statement may be meant. */
+export function kindAt(
+  { skeleton }: StatementForm,
+  { stepIndex }: { readonly stepIndex?: number },
+): string | undefined {
+  return stepIndex === undefined || skeleton.includes(';') ? undefined : statementKind(skeleton)
 }
 
 /** How a finding shows. A query for one value gets its type in front, unless the text names a change: `DATE: unknown timeout where rows was right`. */
@@ -170,6 +195,7 @@ function summaryOf(events: FindingEvents): FindingSummary | undefined {
     reduced: reduced && withoutName(reduced),
     seen: [{ workload, index, line }],
     shows: [],
+    seenAt: [],
     answers: answers === undefined ? [] : [answers],
   }
 }

@@ -156,6 +156,7 @@ function incidentText({ t, kind, target, detail, times }: RunSummary['incidents'
 
 const MATTERED_MAX = 20
 const CASES_MAX = 10
+const WAYS_MAX = 100
 
 export function findingRemarks(
   finding: FindingSummary,
@@ -166,6 +167,7 @@ export function findingRemarks(
   const group = groups.find(({ members }) => members.includes(id))
   return filled([
     ['What mattered', matteredTexts(finding, MATTERED_MAX)],
+    ['How far it reaches', reachLines(finding)],
     [
       'Ignored by the oracle',
       finding.mismatch.ignored.map(({ what, because }) => `${what}: ${because}`),
@@ -184,6 +186,14 @@ export function findingRemarks(
       ],
     ],
   ])
+}
+
+/** All that a headline only counts, as in `and 24 others`. */
+function reachLines({ shows, seenAt }: FindingSummary): readonly string[] {
+  const ways = [...new Set(shows)]
+  const at = seenAt.length > 1 ? [`at ${seenAt.join(', ')}`] : []
+  const rest = ways.length > WAYS_MAX ? ['and more, all in report.json'] : []
+  return ways.length > 1 ? [...at, ...ways.slice(0, WAYS_MAX), ...rest] : at
 }
 
 /** Why oracles were inconclusive, the most frequent reason first. Reasons that differ only in numbers are counted together. */

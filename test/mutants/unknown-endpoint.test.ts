@@ -86,7 +86,7 @@ describe('an endpoint without a profile is compared as its clients read it', () 
     ['precision-not-described', 'type', 'it has lost its precision'],
     ['list-in-brackets', 'value', 'node-postgres reads an empty list'],
     ['timestamp-with-t', 'value', 'node-postgres reads null'],
-    ['boolean-as-word', 'value', 'psycopg in Python reads False'],
+    ['boolean-as-word', 'value', 'psycopg without its C extension reads False'],
     ['decimal-zeros-lost', 'value', "node-postgres reads '7.5'"],
     ['infinity-as-inf', 'value', 'node-postgres reads NaN'],
     ['interval-with-months', 'value', 'node-postgres reads only the years and months'],

@@ -8,6 +8,7 @@ import type { EventMismatch, EventOf, EventStep } from '../events.js'
 import { withMessageNames } from '../message-names.js'
 import { plural } from '../numbers.js'
 import { oneLine } from '../visible.js'
+import { listed, reachOf } from './reach.js'
 import {
   afterStep,
   atStatement,
@@ -17,7 +18,7 @@ import {
   stepOf,
   withDelivery,
 } from './statement-words.js'
-import { listed, pgNameOf, reachOf, wrongValueText } from './value-words.js'
+import { pgNameOf, wrongValueText } from './value-words.js'
 
 const HEADLINE_LENGTH_MAX = 200
 const CHANGED_LENGTH_MAX = 30
@@ -38,6 +39,8 @@ export interface Headlined {
   readonly sighting?: EventOf<'finding-closed'>['sighting']
   /** `DATE became oid 25`, `INSERT n n became UPDATE n`. */
   readonly shows?: readonly string[]
+  /** The kinds of the statements that showed it in the same way. */
+  readonly seenAt?: readonly string[]
   readonly write?: EventOf<'finding-closed'>['write']
   readonly diagnosis?: string
   readonly status?: string
@@ -61,13 +64,21 @@ export function headlineOf(asLogged: Headlined): string {
     driver && `${driver} is affected`,
     finding.status === 'flaky' && 'at times',
     snapshot ? `with concurrent writers, from snapshot ${snapshot} on` : sessionsOf(finding),
-    finding.diagnosis,
+    diagnosisOf(finding),
     words,
   ]
     .filter(Boolean)
     .join(': ')
-  return clip(oneLine(said), HEADLINE_LENGTH_MAX) + reachOf(finding)
+  return clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX) + reachOf(finding)
 }
+
+/** Other settings than that of the smallest case may have their effect. */
+function diagnosisOf({ diagnosis, steps = [] }: Headlined): string | undefined {
+  const names = steps.flatMap(({ text }) => SETTING.exec(text)?.[1] ?? [])
+  return names.length === 1 ? diagnosis?.replace(/ SET(?= has no )/, ` SET ${names}`) : diagnosis
+}
+
+const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
 
 const ROW_COUNTS = /^the reference has (\S+) rows?, the subject (\S+)$/
 
@@ -149,9 +160,14 @@ function shortened(ours: string, theirs: string): readonly string[] {
   return [left, right]
 }
 
-/** Nearly every object of a case is in its own schema. Other schemas and databases have the name that their case gave them. */
+/** Nearly every object of a case is in its own schema. */
 function shortName(name: string): string {
-  return name.replace('${schema}.', '').replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1')
+  return withPlainNames(name.replace('${schema}.', ''))
+}
+
+/** Other schemas and databases have the name that their case gave them. */
+function withPlainNames(text: string): string {
+  return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1')
 }
 
 /** Where the reference has stopped at a cancel request, and the subject has ended well or not at all. */

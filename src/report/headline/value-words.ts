@@ -1,19 +1,14 @@
 import { clip } from '../../model/clip.js'
 import { RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
-import { readWay } from '../../model/value-format.js'
 import { isOfOneValue } from '../../sql/one-value.js'
 import { pgTypeOf } from '../../types/sql-types.js'
 import { isUnreadable } from '../../values/compare/value-difference.js'
-import { plural } from '../numbers.js'
-import { visible } from '../visible.js'
 import type { Headlined } from './headline.js'
+import { inItsFormat, listed, TYPES_LENGTH_MAX, typesIn } from './reach.js'
 import { atStatement, stepOf, withDelivery } from './statement-words.js'
 
-const NAMES_MAX = 4
 /** How the value was asked for comes after it, and must still fit. */
 const SENT_LENGTH_MAX = 45
-/** The wrong value comes after its types, and must still fit. */
-const TYPES_LENGTH_MAX = 45
 
 export function wrongValueText(finding: Headlined): string {
   const { sighting } = finding
@@ -24,34 +19,68 @@ export function wrongValueText(finding: Headlined): string {
     : atStatement(finding, true)
   const [type, how] = sighting?.shows.split(': ') ?? []
   if (type === undefined || how === undefined) return `a wrong value: ${summary}${where}`
-  // Other types say how far it reaches where they are wrong in the same way.
-  const alike = inItsFormat(finding).filter((one) =>
-    isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`),
-  )
-  // A list that is compared as a whole has no inner type in `shows`.
-  const named = (one: string) => {
-    if (one === 'LIST' && one === type && sighting?.types.length === 1) return sighting.types.join()
-    // Where a whole MAP or STRUCT cannot be read, the type of its first part is there by chance.
-    const whole = isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one
-    return whole.replaceAll(' in LIST', '[]')
-  }
-  const types = listed([...new Set([type, ...typesIn(alike)].map(named))], TYPES_LENGTH_MAX)
+  const names = typeNames(finding, { type, how })
+  const types = listed(names, TYPES_LENGTH_MAX)
   if (sighting?.fault === RAW_BYTES)
     return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
   if (sighting?.fault === UNQUOTED)
     return `an element of an array is sent without the quotes that it needs: ${summary}${atStatement(finding)}`
-  const manner = how.startsWith('another ') || isUnreadable(how) ? '' : ` (${how})`
+  const manner = mannerOf(finding, { type, how })
   // The statement comes last, so that a long headline loses its end and not the values.
   return (
-    unreadableText(finding, { summary, types }) ??
+    unreadableText(finding, { summary, names }) ??
     `a wrong value of type ${types}${manner}: ${summary}${where}`
   )
+}
+
+/** The type of the wrong value, and how it is wrong: the two halves of `DATE: rounded`. */
+interface WrongValue {
+  readonly type: string
+  readonly how: string
+}
+
+const FINITE = 'infinity became a moment'
+
+/** The number that DuckDB stores for infinity is a year that only some types can hold. In the others it cannot be read. */
+function becameFinite({ sighting }: Headlined): boolean {
+  const { shows = '', fault = '' } = sighting ?? {}
+  return (
+    shows.endsWith(FINITE) || (shows.includes(': infinity became ') && /n:n|^\+?n+$/.test(fault))
+  )
+}
+
+/** The type of the finding, and the others that are wrong in the same way. */
+function typeNames(finding: Headlined, { type, how }: WrongValue): readonly string[] {
+  const { sighting } = finding
+  const isAlike = (one: string) => {
+    if (sighting?.fault === RAW_BYTES) return true
+    if (becameFinite(finding)) return one.includes(': infinity became ')
+    return isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`)
+  }
+  const named = (one: string) => {
+    // `shows` does not tell an array from a list, and has no inner type for one that is compared as a whole.
+    const [only = '', ...more] = sighting?.types ?? []
+    if (one === type && more.length === 0 && (one === 'LIST' || /^\w+\[\d+\]$/.test(only)))
+      return only || one
+    // Where a whole MAP or STRUCT cannot be read, the type of its first part is there by chance.
+    const whole = isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one
+    return whole.replaceAll(' in LIST', '[]')
+  }
+  return [...new Set([type, ...typesIn(inItsFormat(finding).filter(isAlike))].map(named))]
+}
+
+/** In parentheses. It is left out where the cause makes values of this type wrong in no particular way, too. */
+function mannerOf(finding: Headlined, { type, how }: WrongValue): string {
+  const isVague = [`${type}: ${how}`, ...inItsFormat(finding)].some((one) =>
+    one.startsWith(`${type}: another `),
+  )
+  return isVague || isUnreadable(how) ? '' : ` (${how})`
 }
 
 /** For one cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`. */
 function unreadableText(
   finding: Headlined,
-  { summary, types }: { readonly summary: string; readonly types: string },
+  { summary, names }: { readonly summary: string; readonly names: readonly string[] },
 ): string | undefined {
   const { sighting, reduced } = finding
   if (!sighting) return undefined
@@ -62,17 +91,29 @@ function unreadableText(
   if (text === undefined) return undefined
   const needs = sighting.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
   const sent = `${right} is sent as ${clip(text, SENT_LENGTH_MAX) || 'an empty text'}${needs}`
+  const types = listed(names, TYPES_LENGTH_MAX)
+  const these = names.length > 1 ? `values of type ${types} are` : `a value of type ${types} is`
+  if (becameFinite(finding)) return `a wrong value of type ${types} (${FINITE}): ${sent}`
   if (reads?.startsWith('oid '))
-    return `a value of type ${types} is not in the binary format of its OID: as ${pgNameOf(reads) ?? reads}, ${sent}`
+    return `${these} not in the binary format of the described OID: as ${pgNameOf(reads) ?? reads}, ${sent}`
   // Only where a client was seen to misread such a text is that claimed.
   const said = text === right ? `${text} is not PostgreSQL's spelling${needs}` : sent
   if (reads) return `clients misread values of type ${types}: ${said} (${reads})`
   // If no literal shows it, the engine has computed the text: 1 // 2 gives 0.5.
   const isComputed = reduced?.minimal && sighting.uses?.length && !isOfOneValue(sighting)
   // An ENUM has no format: a text that is none of its labels is another value.
-  return isComputed || sighting.shows.startsWith('ENUM: ')
-    ? `a wrong value of type ${types}: ${sent}`
-    : `a value of type ${types} is not in PostgreSQL's text format: ${sent}`
+  if (isComputed || sighting.shows.startsWith('ENUM: '))
+    return `a wrong value of type ${types}: ${sent}`
+  const other = describedAs(finding)
+  return other
+    ? `${these} described and sent as ${other}: ${sent}`
+    : `${these} not in PostgreSQL's text format: ${sent}`
+}
+
+/** The type that the server takes this one for. Its text may then be right for that type. */
+function describedAs({ sighting, shows = [] }: Headlined): string | undefined {
+  const own = `${sighting?.types.join()} became `
+  return pgNameOf(shows.find((one) => one.startsWith(`${own}oid `))?.slice(own.length))
 }
 
 /** The summary of a wrong row. For a smallest case it shows only the wrong cells, and opaque values without quotes. */
@@ -88,43 +129,6 @@ function wrongCellsOf({ mismatch: { summary }, reduced }: Headlined): string {
   return [ours, theirs]
     .map((cells) => `(${cells.filter(isWrong).map(plain).join(' | ')})`)
     .join(' became ')
-}
-
-/** These kinds name their statement, because only some values of its type may fail. */
-const OF_UNSENT = ['row-count', 'crash', 'hang', 'outcome']
-
-/** The other types with which a value that is only selected has failed in the same way. */
-export function reachOf(finding: Headlined): string {
-  const { mismatch, sighting, status } = finding
-  // What could not be run again takes in all that looks like it, whatever its cause.
-  if (status === 'unconfirmed') return ''
-  if (!OF_UNSENT.includes(mismatch.mismatch) || !sighting || !isOfOneValue(sighting)) return ''
-  const bare = (type: string) => visible(type.replace(/\(.*\)/s, ''))
-  const own = sighting.types.map(bare)
-  const others = [...new Set(typesIn(inItsFormat(finding)).map(bare))].filter(
-    (type) => !own.includes(type),
-  )
-  // The text of the statement names the type of a literal, and not that of a parameter.
-  if (sighting.skeleton === 'SELECT ?')
-    return `; with parameters of type ${listed([...own, ...others], TYPES_LENGTH_MAX)}`
-  return others.length > 0 ? `; also with values of type ${listed(others, TYPES_LENGTH_MAX)}` : ''
-}
-
-/** The other ways in which a finding showed. One that was seen in another format does not prove what the headline says. */
-function inItsFormat({ sighting, shows = [] }: Headlined): readonly string[] {
-  return shows.map(readWay).flatMap((one) => (one.format === sighting?.format ? one.shows : []))
-}
-
-/** `DATE` of `DATE: rounded`. */
-function typesIn(shows: readonly string[]): readonly string[] {
-  return shows.flatMap((one) => one.split(': ').slice(0, -1))
-}
-
-export function listed(names: readonly string[], lengthMax = Infinity): string {
-  const fits = (at: number) => at === 0 || names.slice(0, at + 1).join(', ').length <= lengthMax
-  const first = names.slice(0, NAMES_MAX).filter((_, at) => fits(at))
-  const [shown, rest] = [first.join(', '), names.length - first.length]
-  return rest > 0 ? `${shown} and ${plural(rest, 'other')}` : shown
 }
 
 /** PostgreSQL's name for the type in `oid 25`, or in `oid 25 modifier 0` from a server that sends no modifiers. */

@@ -41,7 +41,7 @@ function unless(right: RegExp, reads: string | MisreadCheck): MisreadCheck {
 
 const TO_NULL = 'node-postgres reads null'
 const TO_NAN = 'node-postgres reads NaN'
-const NO_PSYCOPG = 'psycopg in Python cannot read it'
+const NO_PSYCOPG = 'psycopg without its C extension cannot read it'
 
 const DATE = String.raw`\d{4,}-\d\d-\d\d`
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:\.\d{1,6})?`
@@ -56,7 +56,7 @@ const integer = unless(/^(?:-?[1-9]\d*|0)$/, 'psycopg2 cannot read it')
 const float = unless(/^(?:-?[\d.]+(?:[eE][+-]?\d+)?|-?Infinity|[Nn]a[Nn])$/, TO_NAN)
 
 const CHECKS: Readonly<Partial<Record<PgKind, MisreadCheck>>> = {
-  bool: unless(/^(?:t|f|false)$/, 'psycopg in Python reads False'),
+  bool: unless(/^(?:t|f|false)$/, 'psycopg without its C extension reads False'),
   int2: integer,
   int4: integer,
   int8: integer,

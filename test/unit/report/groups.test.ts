@@ -103,3 +103,23 @@ test.each([
     shows,
   )
 })
+
+test('only statements with the same error say how far it reaches, and the page has every way', () => {
+  const shows = 'error transaction where done was right'
+  const sighting = { shows, types: [], skeleton: 'COMMIT' }
+  const id = 'GE-7f3a9c21'
+  const run = syntheticRun().map((event) =>
+    event.type === 'finding-closed' && event.id === id ? { ...event, sighting } : event,
+  )
+  const seen = (how: object) =>
+    ({ v: 1, seq: 0, t: 0, type: 'finding-seen', id, workload: 'w', index: 0, ...how }) as const
+  const other = 'error parser where rows was right'
+  const more = [
+    { shows, at: 'ROLLBACK' },
+    { shows, at: 'ROLLBACK' },
+    { shows: other, at: 'SELECT' },
+  ]
+  const summary = summarize([...run, ...more.map(seen)])
+  expect(summary.findings.find((one) => one.id === id)?.seenAt).toEqual(['ROLLBACK'])
+  expect(reportPage(summary, 'reports/x')).toContain(`<li>${other}</li>`)
+})

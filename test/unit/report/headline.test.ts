@@ -122,7 +122,7 @@ test('binary bytes that do not fit the described type are not blamed on the text
     '([1]) became (not INTEGER[] (oid 25): bytes 000000010000000000000017000000010000)'
   const sighting = { types: ['INTEGER[]'], shows: 'INTEGER in LIST: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
-    'a value of type INTEGER[] is not in the binary format of its OID: as text, [1] is sent as bytes 000000010000000000000017000000010000',
+    'a value of type INTEGER[] is not in the binary format of the described OID: as text, [1] is sent as bytes 000000010000000000000017000000010000',
   )
 })
 
@@ -132,7 +132,7 @@ test('a MAP that cannot be read is not named by the type of its values', () => {
   const sighting = { types: ['MAP(VARCHAR, INTEGER)'], shows: `INTEGER in MAP: ${how}` }
   const shows = [`DATE in MAP: ${how}`, `VARCHAR in MAP in LIST: ${how}`]
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
-    /^a value of type MAP, MAP\[\] is not in PostgreSQL's text format/,
+    /^values of type MAP, MAP\[\] are not in PostgreSQL's text format/,
   )
 })
 
@@ -551,4 +551,79 @@ test('a crash that could not be run again claims no other types', () => {
     headline({ mismatch: 'crash' }, {}, { sighting, status, shows: ['DATE: lost'] })
   expect(reach('confirmed')).toContain('also with values of type DATE')
   expect(reach('unconfirmed')).not.toContain('DATE')
+})
+
+const ofValue = (type: string, more: object) => ({
+  skeleton: `SELECT VARCHAR::${type}`,
+  types: [type],
+  ...more,
+})
+
+test('infinity that becomes a year which cannot be read is a wrong value, in all its types', () => {
+  const summary = '(infinity) became (not TIMESTAMP_MS: 292278994-08-17 07:12:55.807)'
+  const shown = 'TIMESTAMP_MS: infinity became no value'
+  const sighting = ofValue('TIMESTAMP_MS', { shows: shown, fault: 'nnn n:n:n' })
+  const shows = ['DATE: infinity became a moment', 'TIME: a value became no value']
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
+    'a wrong value of type TIMESTAMP_MS, DATE (infinity became a moment): infinity is sent as 292278994-08-17 07:12:55.807',
+  )
+})
+
+test('infinity in another spelling is a fault of the format', () => {
+  const summary = '(inf) became (not DOUBLE: +Inf)'
+  const sighting = ofValue('DOUBLE', { shows: 'DOUBLE: infinity became no value', fault: '+Inf' })
+  const shows = ['FLOAT: infinity became no value']
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
+    "values of type DOUBLE, FLOAT are not in PostgreSQL's text format: inf is sent as +Inf",
+  )
+})
+
+test('a value that is sent as the type by which it is described is not blamed for its format', () => {
+  const summary = '(0) became (not BIT: \\x07fe)'
+  const sighting = ofValue('BIT', { shows: 'BIT: a value became no value' })
+  const shows = ['BIT became oid 17']
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
+    'a value of type BIT is described and sent as bytea: 0 is sent as \\x07fe',
+  )
+})
+
+test('raw bytes that were first seen in a list name the plain type, too', () => {
+  const shown = { shows: 'UUID in LIST: a value became no value', fault: RAW_BYTES }
+  const shows = ['UUID: results are described as text and come as binary']
+  const more = { sighting: ofValue('UUID[]', shown), shows }
+  expect(headline({ mismatch: 'value' }, { text: 'SELECT x' }, more)).toBe(
+    'values of type UUID[], UUID are sent as raw bytes in place of their text at SELECT x',
+  )
+})
+
+test('a list or struct of a type that cannot be sent does not count as another type', () => {
+  const sighting = ofValue('UHUGEINT', { shows: 'fewer rows' })
+  const types = ['UHUGEINT[]', 'BIT[]', 'STRUCT("a" BIT)', 'BIT', 'DATE[]']
+  const shows = types.map((type) => `${type}: fewer rows`)
+  expect(headline({ mismatch: 'row-count' }, {}, { sighting, shows })).toMatch(
+    /; also with values of type BIT, DATE\[\]$/,
+  )
+})
+
+test('an error names the other kinds of statement at which it came', () => {
+  const sighting = {
+    skeleton: 'COMMIT',
+    types: [],
+    shows: 'error transaction where done was right',
+  }
+  const mismatch = { mismatch: 'outcome', subject: 'error transaction XX000: it is aborted' }
+  const more = { sighting, seenAt: ['COMMIT', 'ROLLBACK'] }
+  expect(headline(mismatch, { text: 'COMMIT' }, more)).toBe(
+    'an error comes at COMMIT: it is aborted; also at ROLLBACK',
+  )
+})
+
+test('a setting without effect is named, and no placeholder is shown', () => {
+  const sides = { session: 'a', reference: '', subject: '' }
+  const texts = ["SET TimeZone = 'Asia/Tokyo'", 'SELECT count(*) FROM ${db:crm}.t']
+  const steps = texts.map((text) => ({ ...sides, text }))
+  const more = { steps, diagnosis: 'an earlier SET has no effect' }
+  expect(headline({ mismatch: 'order', stepIndex: 1 }, {}, more)).toBe(
+    'an earlier SET TimeZone has no effect: the rows come in the wrong order at SELECT count(*) FROM crm.t',
+  )
 })

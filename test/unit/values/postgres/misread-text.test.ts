@@ -45,7 +45,7 @@ test.each([
 
 /** The last member is what node-postgres reads; undefined where another client is the one that misreads. */
 test.each([
-  ['BOOLEAN', 16, 'true', 'psycopg in Python reads False', undefined],
+  ['BOOLEAN', 16, 'true', 'psycopg without its C extension reads False', undefined],
   ['DOUBLE', 701, 'inf', 'node-postgres reads NaN', Number.NaN],
   ['DATE', 1082, '0044-03-15 (BC)', 'node-postgres reads null', null],
   ['TIMESTAMP', 1114, '2026-07-10T01:02:03', 'node-postgres reads null', null],
@@ -54,7 +54,7 @@ test.each([
     'TIMESTAMP_NS',
     1114,
     '2026-07-10 01:02:03.123456789',
-    'psycopg in Python cannot read it',
+    'psycopg without its C extension cannot read it',
     undefined,
   ],
   ['TIMESTAMP WITH TIME ZONE', 1184, '2026-07-10T01:02:03Z', 'node-postgres reads null', null],
@@ -62,12 +62,24 @@ test.each([
     'TIMESTAMP WITH TIME ZONE',
     1184,
     '2026-07-10 01:02:03Z',
-    'psycopg in Python cannot read it',
+    'psycopg without its C extension cannot read it',
     undefined,
   ],
-  ['TIME WITH TIME ZONE', 1266, '12:30:45Z', 'psycopg in Python cannot read it', undefined],
+  [
+    'TIME WITH TIME ZONE',
+    1266,
+    '12:30:45Z',
+    'psycopg without its C extension cannot read it',
+    undefined,
+  ],
   ['INTEGER[]', 1007, '[1, 2]', 'node-postgres reads an empty list', []],
-  ['INTEGER[]', 1007, '{1,null}', 'psycopg in Python cannot read it', [1, Number.NaN]],
+  [
+    'INTEGER[]',
+    1007,
+    '{1,null}',
+    'psycopg without its C extension cannot read it',
+    [1, Number.NaN],
+  ],
   ['DOUBLE[]', 1022, '{1,inf}', 'node-postgres reads NaN', [1, Number.NaN]],
   ['STRUCT(a INTEGER)', 114, "{'a': 1}", 'JSON.parse refuses it', undefined],
 ] as const)('%s: of %i %s, %s', (name, oid, text, reads, parsed) => {
