@@ -6,7 +6,6 @@ import { FindingsLog } from '../findings/findings-log.js'
 import type { Investigation } from '../findings/investigate/investigate.js'
 import type { OwnLosses } from '../findings/own-losses.js'
 import { type CaseInParts, inParts } from '../findings/rest-of-case.js'
-import { stepText } from '../findings/steps-shown.js'
 import { unanswered } from '../findings/unanswered.js'
 import { planOf } from '../generate/sample.js'
 import { caseSeed } from '../generate/seed.js'
@@ -18,21 +17,18 @@ import { OUTAGE_ORACLE } from '../model/verdict.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
 import { EARLY_WORKLOAD, QUESTIONS } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
-import { skeleton } from '../sql/skeleton.js'
 import type { Patience } from '../targets/until-back.js'
 import { type CutShort, isCutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import { type endsAsIn, withoutHiddenState } from './as-in-baseline.js'
-import { canaryCaught } from './canary.js'
+import { CaseRemarks } from './case-remarks.js'
 import { type CaseRun, mustRunAlone, runAtOnce } from './cases-at-once.js'
 import { caseFinished } from './events/case-events.js'
 import { hashesOf } from './events/hashes.js'
-import { lossIncidents } from './events/indeterminate-events.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import type { Learned } from './guidance/learned.js'
-import { internalErrorsOf, shortText } from './internal-errors.js'
 import type { Refusals } from './refusals/refusals.js'
 import { type SupportedTrial, SupportedTrials } from './refusals/supported-trials.js'
 import {
@@ -45,7 +41,6 @@ import {
   type Share,
 } from './schedule.js'
 import { asSeenIn, type RunSoFar, SEEN_BEFORE } from './so-far.js'
-import { brokenExpectation } from './vacuous-agreement.js'
 
 export interface CampaignSettings extends Investigation {
   readonly seed: bigint
@@ -139,21 +134,17 @@ class Campaign {
   private readonly schedule: Schedule
   private readonly share: Share
   private readonly log: FindingsLog
+  private readonly remarks: CaseRemarks
   /** By `caseKey`: what an earlier process has seen in cases that were not run again yet. */
   private readonly left: Map<string, readonly EventOf<'mismatch-seen'>[]>
   private readonly startedMs: number
-  private readonly features = new Set<string>()
   private readonly known: KnownDifferences
   private readonly findings: Findings
   private readonly trials: SupportedTrials
   private readonly questionTrials: SupportedTrials
-  private readonly internal = new Set<string>()
-  /** The forms of the statements that were reported as mistakes of a workload. */
-  private readonly mistakes = new Set<string>()
   private current: CaseId = { workload: '', seed: '', index: 0 }
   /** The latest case that has made a node fail. */
   private faulted: CaseId | undefined
-  private canarySent = false
   private cut: CutShort | undefined
 
   constructor(
@@ -169,6 +160,7 @@ class Campaign {
     this.known = options.known ?? new KnownDifferences([])
     const log = new FindingsLog(sides, emit, { openedBefore: before?.opened })
     this.log = log
+    this.remarks = new CaseRemarks(sides, options, emit)
     const settings = { ...options.settings, onCut: (cut: LostConnection) => log.cut(cut) }
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
     this.findings = new Findings(sides, found, log)
@@ -383,7 +375,8 @@ class Campaign {
   private report(planned: PlannedCase, { elapsedMs, part }: CaseRun, judged: JudgedCase): void {
     const { trial, parts, done } = judged
     this.recall(planned.id, trial)
-    const newFeatures = this.tellSeen(planned, part)
+    this.options.learned?.see(planned.id.workload, part.trial.evidence)
+    const newFeatures = this.remarks.tell(planned.id, part)
     const skipped = [...skippedAsKnown(planned.notSent), ...parts.flatMap(({ refused }) => refused)]
     const simplified = parts.flatMap((one) => one.simplified)
     const alone = mustRunAlone(planned.plan)
@@ -440,50 +433,6 @@ class Campaign {
       return { kind: 'budget', reason: `${count} findings are enough` }
     }
     return undefined
-  }
-
-  /** Reports what was seen beside the verdicts, and returns the features that no earlier case had. */
-  private tellSeen(ticket: PlannedCase, { trial, refused }: SupportedTrial): readonly string[] {
-    const { features } = trial.evidence.plan
-    this.options.learned?.see(ticket.id.workload, trial.evidence)
-    const newFeatures = features.filter((feature) => !this.features.has(feature))
-    for (const feature of newFeatures) this.features.add(feature)
-    this.tellLosses(ticket, trial)
-    if (refused.length === 0) this.tellMistake(ticket, trial)
-    this.sendCanary(ticket, trial)
-    return newFeatures
-  }
-
-  private tellLosses({ id }: PlannedCase, trial: Trial): void {
-    const where = `${id.workload} #${id.index}`
-    for (const incident of lossIncidents(trial, this.sides, where)) this.emit(incident)
-    for (const { key, detail } of internalErrorsOf(trial.evidence)) {
-      if (this.internal.has(key)) continue
-      this.internal.add(key)
-      const target = this.sides.reference.facts.name
-      this.emit({ type: 'incident', kind: 'other', target, detail: `${where}: ${detail}` })
-    }
-  }
-
-  /** Reports a statement of the user's workload that must succeed and that both sides refuse, once for each form. */
-  private tellMistake({ id: { workload, index } }: PlannedCase, trial: Trial): void {
-    const broken = this.options.ownWorkloads?.has(workload) ? brokenExpectation(trial) : undefined
-    const step = trial.evidence.plan.steps[broken?.stepIndex ?? -1]
-    if (!broken || step?.kind !== 'statement') return
-    const key = skeleton(step.statement.sql)
-    if (this.mistakes.has(key)) return
-    this.mistakes.add(key)
-    const because = `${broken.because}; it was sent ${shortText(stepText(step))}`
-    this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: false })
-  }
-
-  /** Sends one canary in each run: in the first case that agrees and has a row that can be removed. */
-  private sendCanary({ id }: PlannedCase, trial: Trial): void {
-    if (this.canarySent || mismatchOf(trial)) return
-    const caught = canaryCaught(trial.evidence, this.options.oracles, this.sides.profile)
-    if (caught === undefined) return
-    this.canarySent = true
-    this.emit({ type: 'canary', workload: id.workload, index: id.index, caught })
   }
 }
 

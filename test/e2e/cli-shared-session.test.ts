@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
-import { openPgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { goldeneye, newPlace, start, until } from './cli.js'
 import {

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { warningOfLoss } from '../../src/model/outcome.js'
 import type { NodeChoice } from '../../src/model/plan.js'
 import type { Session, Target } from '../../src/model/target.js'
+import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { PgLink } from '../../src/targets/postgres-protocol/pg-link.js'
-import { openPgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
 import {
   addressOf,
   type ConnectionSettings,

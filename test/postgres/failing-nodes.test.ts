@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { NodeControl } from '../../src/model/node-control.js'
 import { firstCell } from '../../src/targets/first-cell.js'
 import { commandControl } from '../../src/targets/postgres-protocol/command-control.js'
+import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { PgLink } from '../../src/targets/postgres-protocol/pg-link.js'
-import { openPgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
 import {
   addressOf,
   type ConnectionSettings,

@@ -6,7 +6,7 @@ import { DELIVERIES, type Delivery } from '../../src/model/statement.js'
 import type { Session } from '../../src/model/target.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { withFault } from '../../src/targets/postgres-protocol/faulty-endpoints.js'
-import { openPgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {
   type PostgresCluster,

@@ -6,7 +6,7 @@ import { differential } from '../../oracles/differential/differential.js'
 import type { Plan } from '../../src/model/plan.js'
 import { type Statement, statement } from '../../src/model/statement.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
-import { openPgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { type Sides, tryPlan } from '../../src/trial/trial.js'
 import type { Postgres } from './server.js'
 

@@ -8,7 +8,8 @@ import type { FilesDirectory } from '../../targets/binder.js'
 import type { EndpointCheck } from '../../targets/postgres-protocol/check-endpoint.js'
 import type { ClusterNodes } from '../../targets/postgres-protocol/cluster-nodes.js'
 import { commandControl } from '../../targets/postgres-protocol/command-control.js'
-import { openPgTarget, type PgTarget } from '../../targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../targets/postgres-protocol/open-pg-target.js'
+import type { PgTarget } from '../../targets/postgres-protocol/pg-target.js'
 import {
   type ConnectionDefaults,
   type ConnectionSettings,

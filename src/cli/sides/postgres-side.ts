@@ -4,7 +4,7 @@ import { TargetLost, UsageError } from '../../model/errors.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
 import { withFault } from '../../targets/postgres-protocol/faulty-endpoints.js'
-import { openPgTarget } from '../../targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../targets/postgres-protocol/open-pg-target.js'
 import { findPostgres } from '../../targets/postgres-server/binaries.js'
 import {
   type PostgresCluster,

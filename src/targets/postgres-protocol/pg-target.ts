@@ -18,26 +18,20 @@ import { withoutCapabilities } from '../../model/without-capability.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type FilesDirectory, type SecretSource } from '../binder.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
-import { FunctionCatalog } from '../containment/functions.js'
-import { statementReader } from '../containment/reader.js'
-import { firstCell } from '../first-cell.js'
 import { OWN_PREFIX } from '../own-names.js'
-import { generic } from '../profile/generic.js'
-import { profileNamed } from '../profile/named.js'
 import { ScopeSchemas } from '../scope-schemas.js'
 import { readState } from '../state-queries.js'
 import { agreeing } from './agreement.js'
-import { type CheckedEndpoint, checkEndpoint, type EndpointCheck } from './check-endpoint.js'
+import type { EndpointCheck } from './check-endpoint.js'
 import { Checkpoints } from './checkpoints.js'
 import { dropLeftovers, leftoversQuery, type Removal } from './cleanup/leftovers.js'
 import { psqlRemoval, psqlShell } from './cleanup/psql.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
-import { type DuckDBWithin, duckdbWithin } from './duckdb-within.js'
-import { isFull, PgNode, reasonOf } from './pg-node.js'
+import type { DuckDBWithin } from './duckdb-within.js'
+import { isFull, type PgNode, reasonOf } from './pg-node.js'
 import { type CatchUp, type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
-import { NO_FILES, probeNode, without } from './probe-node.js'
-import { recognised } from './recognise.js'
+import { NO_FILES } from './probe-node.js'
 import { restrictionsOf } from './restrictions.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 
@@ -66,7 +60,7 @@ export interface PgTargetOptions {
   readonly check?: EndpointCheck
 }
 
-const CANCEL_GRACE_MS = 1000
+export const CANCEL_GRACE_MS = 1000
 /** Milliseconds between attempts to reach a lost endpoint. After the last one it is lost for good. */
 const RETRY_WAITS_MS = [0, 100, 200, 400, 800, 1600, 3200]
 
@@ -75,50 +69,6 @@ const graceOf = ({ capabilities }: Profile) =>
   CANCEL_GRACE_MS / (capabilities.has('cancel') ? 1 : 5)
 
 const isOwnScope = (schema: string) => /^goldeneye_[a-z0-9_]+$/.test(schema)
-
-/** Connects to every endpoint. Throws UsageError, one sentence and a hint, when one cannot be used. */
-export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> {
-  assert(options.endpoints.length > 0, 'a target needs an endpoint')
-  const profile =
-    typeof options.profile === 'string' ? profileNamed(options.profile) : options.profile
-  const nodes = options.endpoints.map(
-    (endpoint) => new PgNode(endpoint, profile, options.cancelGraceMs ?? CANCEL_GRACE_MS),
-  )
-  try {
-    const [first] = await Promise.all(nodes.map((node) => node.connected()))
-    const isUnknown = options.profile === generic || options.profile === generic.name
-    const base = isUnknown ? await recognised(nodes, profile) : profile
-    const leader = await new ClusterNodes(nodes, base).leader()
-    const version = firstCell(await leader.query('SELECT version()')) ?? 'unknown'
-    const name = options.probeName ?? `${OWN_PREFIX}probe_${process.pid}`
-    const { check, files } = options
-    const known = { nodes, leader, name, tables: base.tables }
-    const checked: CheckedEndpoint = check ? await checkEndpoint(check, known) : known
-    const { tables, noSchema } = checked
-    const found = isUnknown ? await probeNode(leader, { name, files }, base) : profile
-    const able = noSchema === undefined ? found : without(found, 'schemas')
-    // An error does not prove that nothing was created: a server may fail only when it describes the result.
-    const left = able.capabilities.has('schemas')
-      ? undefined
-      : await dropLeftovers(leader, name, { profile: able, isRisky: false })
-    const isCreated = Boolean(left?.dropped.length)
-    const reader = await statementReader()
-    const ask = (sql: string) => leader.query(sql)
-    const duckdb = await duckdbWithin(ask, { said: version, profile: found })
-    const containment = rulesOf(options)
-    await containment.functions?.learnFrom(ask, reader)
-    const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }
-    return new PgTarget({ ...options, ...seen, isCreated, reported: first?.reported }, nodes)
-  } catch (error) {
-    await Promise.all(nodes.map((node) => node.close()))
-    throw error instanceof ConnectFailure ? error.asUsageError() : error
-  }
-}
-
-function rulesOf({ containment, files }: PgTargetOptions): ContainmentRules {
-  if (containment) return containment
-  return { isOwnServer: false, hasFiles: files !== undefined, functions: new FunctionCatalog() }
-}
 
 /** The options, and what the endpoint has answered. */
 type OpenedOptions = PgTargetOptions & {
@@ -450,7 +400,7 @@ export class PgTarget implements Target {
   /** Whether the endpoint may keep its database in a file of DuckDB's that is not goldeneye's own. */
   private get mayBeFile(): boolean {
     const { profile } = this.options
-    return profile.capabilities.has('duckdb-catalog') && !rulesOf(this.options).isOwnServer
+    return profile.capabilities.has('duckdb-catalog') && !this.options.containment.isOwnServer
   }
 
   private async drop(node: PgNode, prefix: string, isRisky: boolean): Promise<readonly string[]> {

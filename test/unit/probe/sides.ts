@@ -8,7 +8,7 @@ import { ProbeSession } from '../../../src/probe/session.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { openLocalEngine } from '../../../src/targets/lab/local-engine.js'
 import { startPgServer } from '../../../src/targets/lab/pgwire/server.js'
-import { openPgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 
 /** DuckDB in a process of its own for all tests of a file. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, onTestFinished, test } from 'vitest'
 import { statement } from '../../../src/model/statement.js'
-import { openPgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { startServer } from './lab-server.js'
 

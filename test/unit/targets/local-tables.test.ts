@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { OwnNamesOnEndpoint } from '../../../src/targets/postgres-protocol/cleanup/find-own.js'
-import { openPgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { startServer } from './lab-server.js'
 

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { expect, onTestFinished, test } from 'vitest'
 import { UsageError } from '../../../src/model/errors.js'
 import { statement } from '../../../src/model/statement.js'
-import { openPgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { profileNamed } from '../../../src/targets/profile/named.js'
 import { passwordsOf } from './lab/pgwire/scram.js'

@@ -10,10 +10,8 @@ import { type Statement, statement } from '../../../src/model/statement.js'
 import type { Session } from '../../../src/model/target.js'
 import { UNPROTECTED } from '../../../src/targets/containment/containment.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
-import {
-  openPgTarget,
-  type PgTargetOptions,
-} from '../../../src/targets/postgres-protocol/pg-target.js'
+import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
+import type { PgTargetOptions } from '../../../src/targets/postgres-protocol/pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { unrulyServer } from '../../e2e/unruly-server.js'
 import { startServer } from './lab-server.js'

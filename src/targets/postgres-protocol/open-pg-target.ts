@@ -1,0 +1,61 @@
+import { assert } from '../../model/errors.js'
+import type { ContainmentRules } from '../containment/containment.js'
+import { FunctionCatalog } from '../containment/functions.js'
+import { statementReader } from '../containment/reader.js'
+import { firstCell } from '../first-cell.js'
+import { OWN_PREFIX } from '../own-names.js'
+import { generic } from '../profile/generic.js'
+import { profileNamed } from '../profile/named.js'
+import { type CheckedEndpoint, checkEndpoint } from './check-endpoint.js'
+import { dropLeftovers } from './cleanup/leftovers.js'
+import { ClusterNodes } from './cluster-nodes.js'
+import { ConnectFailure } from './connection/connect-failure.js'
+import { duckdbWithin } from './duckdb-within.js'
+import { PgNode } from './pg-node.js'
+import { CANCEL_GRACE_MS, PgTarget, type PgTargetOptions } from './pg-target.js'
+import { probeNode, without } from './probe-node.js'
+import { recognised } from './recognise.js'
+
+/** Connects to every endpoint. Throws UsageError, one sentence and a hint, when one cannot be used. */
+export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> {
+  assert(options.endpoints.length > 0, 'a target needs an endpoint')
+  const profile =
+    typeof options.profile === 'string' ? profileNamed(options.profile) : options.profile
+  const nodes = options.endpoints.map(
+    (endpoint) => new PgNode(endpoint, profile, options.cancelGraceMs ?? CANCEL_GRACE_MS),
+  )
+  try {
+    const [first] = await Promise.all(nodes.map((node) => node.connected()))
+    const isUnknown = options.profile === generic || options.profile === generic.name
+    const base = isUnknown ? await recognised(nodes, profile) : profile
+    const leader = await new ClusterNodes(nodes, base).leader()
+    const version = firstCell(await leader.query('SELECT version()')) ?? 'unknown'
+    const name = options.probeName ?? `${OWN_PREFIX}probe_${process.pid}`
+    const { check, files } = options
+    const known = { nodes, leader, name, tables: base.tables }
+    const checked: CheckedEndpoint = check ? await checkEndpoint(check, known) : known
+    const { tables, noSchema } = checked
+    const found = isUnknown ? await probeNode(leader, { name, files }, base) : profile
+    const able = noSchema === undefined ? found : without(found, 'schemas')
+    // An error does not prove that nothing was created: a server may fail only when it describes the result.
+    const left = able.capabilities.has('schemas')
+      ? undefined
+      : await dropLeftovers(leader, name, { profile: able, isRisky: false })
+    const isCreated = Boolean(left?.dropped.length)
+    const reader = await statementReader()
+    const ask = (sql: string) => leader.query(sql)
+    const duckdb = await duckdbWithin(ask, { said: version, profile: found })
+    const containment = rulesOf(options)
+    await containment.functions?.learnFrom(ask, reader)
+    const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }
+    return new PgTarget({ ...options, ...seen, isCreated, reported: first?.reported }, nodes)
+  } catch (error) {
+    await Promise.all(nodes.map((node) => node.close()))
+    throw error instanceof ConnectFailure ? error.asUsageError() : error
+  }
+}
+
+function rulesOf({ containment, files }: PgTargetOptions): ContainmentRules {
+  if (containment) return containment
+  return { isOwnServer: false, hasFiles: files !== undefined, functions: new FunctionCatalog() }
+}
