@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander'
 import { UsageError } from '../../model/errors.js'
 import type { FlagText } from './flags.js'
-import { VERBS } from './verbs.js'
+import { VERBS } from './verbs/verbs.js'
 
 export function addVerbs(program: Command, done: (exitCode: number) => void): void {
   for (const [name, { says, takes = {}, flags = {}, run }] of Object.entries(VERBS)) {

@@ -16,7 +16,7 @@ export type FlagText =
 /** The flags of a command, as they are typed. A key that is none is the title of the group that follows. */
 export type Flags = Readonly<Record<string, FlagText>>
 
-/** The flags of all commands as commander gives them. verbs.ts says which command has which, and what they mean. */
+/** The flags of all commands as commander gives them. verbs/ says which command has which, and what they mean. */
 export interface GivenFlags extends TargetFlags, SearchFlags {
   readonly against?: string
   readonly anonymise?: string

@@ -3,7 +3,7 @@ import { flagWords, type SideSpecs } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { unknownName } from '../../../model/nearest.js'
 import { WORKLOADS } from '../../registry.js'
-import { VERBS } from '../verbs.js'
+import { VERBS } from '../verbs/verbs.js'
 
 /** Commands of goldeneye as words that must all agree. */
 export interface CheckGroup {
