@@ -24,7 +24,8 @@ import { readState } from '../state-queries.js'
 import { agreeing } from './agreement.js'
 import type { EndpointCheck } from './check-endpoint.js'
 import { Checkpoints } from './checkpoints.js'
-import { dropLeftovers, leftoversQuery, type Removal } from './cleanup/leftovers.js'
+import { DroppedScopes } from './cleanup/dropped-scopes.js'
+import { dropLeftovers, leftoversQuery } from './cleanup/leftovers.js'
 import { psqlRemoval, psqlShell } from './cleanup/psql.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
@@ -124,11 +125,7 @@ export class PgTarget implements Target {
   readonly facts: TargetFacts
   readonly control: NodeControl | undefined
   private readonly scopes = new Map<string, OpenScope>()
-  /** What could not be dropped, with the reasons and a way to try again. */
-  private readonly kept: {
-    readonly why: readonly string[]
-    readonly drop: () => Promise<Removal>
-  }[] = []
+  private readonly dropped: DroppedScopes
   private readonly schemas = new ScopeSchemas()
   private readonly nodes: ClusterNodes
 
@@ -137,6 +134,7 @@ export class PgTarget implements Target {
     nodes: readonly PgNode[],
   ) {
     this.nodes = new ClusterNodes(nodes, options.profile)
+    this.dropped = new DroppedScopes(options.profile)
     const control = options.control?.(this.nodes)
     this.control = control && {
       ...control,
@@ -180,7 +178,7 @@ export class PgTarget implements Target {
 
   /** What clean() could not drop, with the reason. */
   get leftovers(): readonly string[] {
-    return this.kept.flatMap(({ why }) => why)
+    return this.dropped.leftovers
   }
 
   async reset(scope: Scope): Promise<void> {
@@ -306,7 +304,7 @@ export class PgTarget implements Target {
     open?.binder.removeDirectories()
     this.scopes.delete(scope.schema)
     const isRisky = open?.checkpoints?.isRisky === true
-    await this.drop(await this.nodes.homeOf(scope), scope.schema, isRisky)
+    await this.dropped.drop(await this.nodes.homeOf(scope), scope.schema, isRisky)
   }
 
   /** Keeps everything where it is: nothing is dropped, and the folders that this process made stay. */
@@ -336,8 +334,9 @@ export class PgTarget implements Target {
         `Only names that start with ${OWN_PREFIX} are swept.`,
       )
     const dropped: string[] = []
+    const how = { profile: this.profile, isRisky: this.mayBeFile }
     for (const node of await this.nodes.homes())
-      dropped.push(...(await this.drop(node, prefix, this.mayBeFile)))
+      dropped.push(...(await dropLeftovers(node, prefix, how)).dropped)
     return dropped
   }
 
@@ -345,7 +344,7 @@ export class PgTarget implements Target {
     const sessions = [...this.scopes.values()].flatMap((scope) => [...scope.sessions])
     await Promise.all(sessions.map((session) => session.close()))
     for (const { binder } of this.scopes.values()) binder.removeDirectories()
-    await this.dropKept()
+    await this.dropped.finish(() => this.nodes.homes())
     await Promise.all(this.nodes.all.map((node) => node.close()))
     await this.options.catchUp?.close()
   }
@@ -401,17 +400,5 @@ export class PgTarget implements Target {
   private get mayBeFile(): boolean {
     const { profile } = this.options
     return profile.capabilities.has('duckdb-catalog') && !this.options.containment.isOwnServer
-  }
-
-  private async drop(node: PgNode, prefix: string, isRisky: boolean): Promise<readonly string[]> {
-    const drop = () => dropLeftovers(node, prefix, { profile: this.profile, isRisky })
-    const { dropped, kept } = await drop()
-    if (kept.length > 0) this.kept.push({ why: kept, drop })
-    return dropped
-  }
-
-  /** What stood in the way, such as an aborted transaction, may be gone by now. One failure ends this, because each may take long. */
-  private async dropKept(): Promise<void> {
-    while ((await this.kept.at(-1)?.drop())?.kept.length === 0) this.kept.pop()
   }
 }

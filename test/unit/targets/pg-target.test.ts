@@ -256,6 +256,17 @@ describe('the schema of a scope', () => {
     expect([target.leftovers, await (await openTarget(port)).sweep()]).toEqual([[], []])
   })
 
+  test('is dropped at the end where it has come back, as after a ROLLBACK on a pooled connection', async () => {
+    const { port } = await startServer()
+    const [target, other] = [await openTarget(port), await openTarget(port)]
+    await target.reset(SCOPE)
+    await target.clean(SCOPE)
+    await other.reset(SCOPE)
+    await other.reset({ schema: `${SCOPE.schema}0` })
+    await target.close()
+    expect([target.leftovers, await other.sweep()]).toEqual([[], [`${SCOPE.schema}0`]])
+  })
+
   test('is not taken over from somebody else, however often it is tried', async () => {
     const { server } = await freshSession()
     const other = await openTarget(server.port)
