@@ -3,7 +3,7 @@ import { clipLine } from '../model/clip.js'
 import type { Evidence } from '../model/history.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
-import { kindAt, waysOf } from '../report/findings.js'
+import { kindOfText, waysOf } from '../report/findings.js'
 import type { Sides } from '../trial/trial.js'
 import { type KnownOccurrence, knownMatched } from './accepted/known-events.js'
 import type { CaseDifference } from './differences.js'
@@ -11,6 +11,7 @@ import { findingEvents } from './finding-events.js'
 import type { FindingsRecord, SeenDifference } from './findings.js'
 import { answersId } from './identity/answers-id.js'
 import { isOfAnyStatement } from './identity/difference-key.js'
+import { culprit } from './identity/signature.js'
 import type { Finding } from './investigate/finding.js'
 import { lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
@@ -90,7 +91,9 @@ export class FindingsLog implements FindingsRecord {
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
-    const how = isConsequence ? {} : { shows: waysOf(key), at: kindAt(key, mismatch) }
+    const how = isConsequence
+      ? {}
+      : { shows: waysOf(key), at: kindOfText(culprit(mismatch, difference.evidence.plan)) }
     if (this.isFirst(JSON.stringify([id, how, answers]), from))
       this.emit({ type: 'finding-seen', id, workload, index, ...how, answers })
   }

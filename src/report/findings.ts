@@ -1,6 +1,7 @@
 import { gravityIn } from '../model/gravity.js'
 import { type Way, wayText } from '../model/value-format.js'
 import { isOfOneValue, type StatementForm } from '../sql/one-value.js'
+import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
 
@@ -110,13 +111,16 @@ export function groupFindings(events: readonly RunEvent[]) {
       answers: [...new Set(finding.answers.concat(answers))],
     })
   }
-  for (const { cause, sighting, status, mismatch } of byId.values()) {
+  for (const { cause, sighting, status, mismatch, steps } of byId.values()) {
     const first = byId.get(cause ?? '')
     // What could not be run again only looks like its cause, and says nothing of how far that reaches.
     if (first && sighting && status !== 'unconfirmed')
       byId.set(
         first.id,
-        withWay(first, { shows: waysOf(sighting), at: kindAt(sighting, mismatch) }),
+        withWay(first, {
+          shows: waysOf(sighting),
+          at: kindOfText(steps[mismatch.stepIndex ?? -1]?.text),
+        }),
       )
   }
   // A cause is as grave as the gravest finding that it explains.
@@ -139,12 +143,9 @@ function withWay(
   return { ...finding, shows: [...finding.shows, shows], seenAt: isNew ? [...seenAt, at] : seenAt }
 }
 
-/** The kind of the statement with a mismatch. Undefined for the end state, and for a text of which any statement may be meant. */
-export function kindAt(
-  { skeleton }: StatementForm,
-  { stepIndex }: { readonly stepIndex?: number },
-): string | undefined {
-  return stepIndex === undefined || skeleton.includes(';') ? undefined : statementKind(skeleton)
+/** The kind of the statement with a mismatch. Undefined for a text of which any statement may be meant. */
+export function kindOfText(sql = ''): string | undefined {
+  return splitStatements(sql).length === 1 ? statementKind(sql) : undefined
 }
 
 /** How a finding shows. A query for one value gets its type in front, unless the text names a change: `DATE: unknown timeout where rows was right`. */

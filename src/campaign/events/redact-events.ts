@@ -61,7 +61,7 @@ export class Redactor {
       case 'version-change':
         return { ...event, because: withoutQuoted(event.because) }
       case 'finding-seen':
-        return { ...event, answers: undefined }
+        return { ...event, answers: undefined, at: undefined }
       case 'known-listed':
         return { ...event, known: event.known.map((one) => ({ ...one, case: undefined })) }
       case 'target-lost':

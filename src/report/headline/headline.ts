@@ -69,7 +69,7 @@ export function headlineOf(asLogged: Headlined): string {
   ]
     .filter(Boolean)
     .join(': ')
-  return clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX) + reachOf(finding)
+  return clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX) + reachOf(finding, said)
 }
 
 /** Other settings than that of the smallest case may have their effect. */

@@ -4,8 +4,11 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { plural } from '../numbers.js'
 import { visible } from '../visible.js'
 import type { Headlined } from './headline.js'
+import { statementOf } from './statement-words.js'
 
 const NAMES_MAX = 4
+/** So much of a statement is in every sentence that names it. */
+const NAMED_LENGTH = 10
 /** The wrong value comes after its types, and must still fit. */
 export const TYPES_LENGTH_MAX = 45
 
@@ -15,8 +18,8 @@ const OF_UNSENT = ['row-count', 'crash', 'hang', 'outcome']
 /** Wrong rows may come from any earlier step, so only these kinds belong to the statement that shows them. */
 const OF_STATEMENT = ['outcome', 'status', 'protocol', 'affected-rows', 'crash', 'hang']
 
-/** How far a cause reaches beyond its smallest case, as the end of a headline; empty where nothing more was seen. */
-export function reachOf(finding: Headlined): string {
+/** How far a cause reaches beyond its smallest case, to stand behind the sentence of its headline; empty where nothing more was seen. */
+export function reachOf(finding: Headlined, sentence: string): string {
   const { mismatch, sighting, status } = finding
   // What could not be run again takes in all that looks like it, whatever its cause.
   if (status === 'unconfirmed' || !sighting) return ''
@@ -27,8 +30,11 @@ export function reachOf(finding: Headlined): string {
       return `; with parameters of type ${listed([...sighting.types.map(bare), ...types], TYPES_LENGTH_MAX)}`
     if (types.length > 0) return `; also with values of type ${listed(types, TYPES_LENGTH_MAX)}`
   }
-  if (!OF_STATEMENT.includes(mismatch.mismatch)) return ''
-  const kinds = finding.seenAt?.filter((kind) => kind !== statementKind(sighting.skeleton)) ?? []
+  const text = statementOf(finding)
+  // A sentence without the statement speaks of all statements already.
+  const isNamed = sentence.includes(text.slice(0, NAMED_LENGTH))
+  if (!OF_STATEMENT.includes(mismatch.mismatch) || !isNamed) return ''
+  const kinds = finding.seenAt?.filter((kind) => kind !== statementKind(text)) ?? []
   return kinds.length > 0 ? `; also at ${visible(listed(kinds, TYPES_LENGTH_MAX))}` : ''
 }
 
@@ -41,7 +47,7 @@ function otherTypes(finding: Headlined, own: readonly string[]): readonly string
   return [...new Set(names)].filter((name) => !own.map(bare).includes(name))
 }
 
-const NESTED = /\]$|^(?:STRUCT|MAP|UNION)\b/
+export const NESTED = /\]$|^(?:STRUCT|MAP|UNION)\b/
 
 /** `STRUCT`, `a` and `BIT` of `STRUCT(a BIT)`. */
 function partsOf(type: string): readonly string[] {

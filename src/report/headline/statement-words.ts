@@ -85,6 +85,8 @@ function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
   const last = before.at(-1)
   if (steps[before.length - 1]?.reference.startsWith('error '))
     return `a failed ${statementKind(last ?? '')}`
+  // The reduction has put it in place of a statement that is only needed as a message.
+  if (last === 'SELECT 0' && !steps[before.length - 1]?.delivery) return 'a simple query'
   if (last === undefined || statementKind(last) === 'SELECT') return undefined
   if (!OF_SESSION.test(last)) return last
   const kinds = before.map((text) => OF_SESSION.exec(text)?.[1] ?? statementKind(text))

@@ -4,7 +4,7 @@ import { isOfOneValue } from '../../sql/one-value.js'
 import { pgTypeOf } from '../../types/sql-types.js'
 import { isUnreadable } from '../../values/compare/value-difference.js'
 import type { Headlined } from './headline.js'
-import { inItsFormat, listed, TYPES_LENGTH_MAX, typesIn } from './reach.js'
+import { inItsFormat, listed, NESTED, TYPES_LENGTH_MAX, typesIn } from './reach.js'
 import { atStatement, stepOf, withDelivery } from './statement-words.js'
 
 /** How the value was asked for comes after it, and must still fit. */
@@ -66,7 +66,9 @@ function typeNames(finding: Headlined, { type, how }: WrongValue): readonly stri
     const whole = isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one
     return whole.replaceAll(' in LIST', '[]')
   }
-  return [...new Set([type, ...typesIn(inItsFormat(finding).filter(isAlike))].map(named))]
+  const others = typesIn(inItsFormat(finding).filter(isAlike)).map(named)
+  // Only a few are shown, and plain types say more than lists of them.
+  return [...new Set([named(type), ...others.filter((one) => !NESTED.test(one)), ...others])]
 }
 
 /** In parentheses. It is left out where the cause makes values of this type wrong in no particular way, too. */

@@ -627,3 +627,23 @@ test('a setting without effect is named, and no placeholder is shown', () => {
     'an earlier SET TimeZone has no effect: the rows come in the wrong order at SELECT count(*) FROM crm.t',
   )
 })
+
+test('a fault that is stated for all statements lists none of them', () => {
+  const sighting = { skeleton: 'SELECT i1', types: [], shows: 'unknown where error any was right' }
+  const mismatch = { mismatch: 'crash', reference: 'error catalog' }
+  expect(headline(mismatch, { text: 'SELECT nothing' }, { sighting, seenAt: ['INSERT'] })).toBe(
+    'the connection is closed in place of an error',
+  )
+})
+
+test('a prepared statement that any simple query spoils says so', () => {
+  const sides = { session: 'a', reference: '', subject: '' }
+  const prepared = { ...sides, text: 'SELECT 1', delivery: 'prepared' }
+  const more = {
+    steps: [prepared, { ...sides, text: 'SELECT 0' }, prepared],
+    reduced: { minimal: true },
+  }
+  expect(headline({ mismatch: 'outcome', subject: 'error closed', stepIndex: 2 }, {}, more)).toBe(
+    'an error comes at a repeated SELECT 1 as a prepared statement after a simple query: closed',
+  )
+})
