@@ -61,7 +61,8 @@ export class Redactor {
       case 'version-change':
         return { ...event, because: withoutQuoted(event.because) }
       case 'finding-seen':
-        return { ...event, answers: undefined, at: undefined }
+        // The type in `shows` may be an ENUM with its labels.
+        return { type: event.type, id: event.id, workload: event.workload, index: event.index }
       case 'known-listed':
         return { ...event, known: event.known.map((one) => ({ ...one, case: undefined })) }
       case 'target-lost':

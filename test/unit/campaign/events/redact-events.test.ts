@@ -187,3 +187,9 @@ test('a finding keeps its cause, or each of its symptoms would count as one more
     cause: 'GE-00000001',
   })
 })
+
+test('a further sighting keeps no label of an ENUM', () => {
+  const where = { type: 'finding-seen', id: 'GE-1', workload: 'a.sql', index: 0 } as const
+  const seen = { ...where, shows: "ENUM('secret'): fewer rows", at: 'SELECT', answers: 'ab12' }
+  expect(new Redactor(new Uint8Array(32)).event(seen)).toEqual(where)
+})
