@@ -162,7 +162,9 @@ function restartOf(
   configured: string | undefined,
   subject: TargetSpec,
 ): string | undefined {
-  if (restart === undefined || isByUrl(subject)) return restart ?? configured
+  // A script may pass a variable that is not set.
+  if (!restart?.trim()) return configured
+  if (isByUrl(subject)) return restart
   throw new UsageError(
     `--restart is for an endpoint by URL, and goldeneye looks after ${subject.name} by itself`,
     'leave it out, or give --subject a URL',

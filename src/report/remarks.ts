@@ -1,4 +1,5 @@
 import { clip } from '../model/clip.js'
+import { readWay } from '../model/value-format.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
 import { addUp, type OracleSummary, sum } from './case-tables.js'
 import { failedText, isUnreadable } from './conclusion.js'
@@ -190,8 +191,12 @@ export function findingRemarks(
 
 /** All that a headline only counts, as in `and 24 others`. */
 function reachLines({ shows, seenAt }: FindingSummary): readonly string[] {
-  const ways = [...new Set(shows)]
-  const at = seenAt.length > 1 ? [`at ${seenAt.join(', ')}`] : []
+  const all = new Set(shows)
+  // What is wrong in the text of a result is so in the other formats, too.
+  const ways = [...all]
+    .filter((one) => one === readWay(one).shows || !all.has(readWay(one).shows))
+    .sort()
+  const at = seenAt.length > 1 ? [`in some statements: ${seenAt.join(', ')}`] : []
   const rest = ways.length > WAYS_MAX ? ['and more, all in report.json'] : []
   return ways.length > 1 ? [...at, ...ways.slice(0, WAYS_MAX), ...rest] : at
 }

@@ -20,6 +20,7 @@ test.each([
   [['run', '--cases', '0'], '--cases "0" is no whole number of at least 1', '--cases 10'],
   [['run', '--duration', 'xyz'], '--duration "xyz" is no duration', '--duration 10m'],
   [['run', '--duration', '0'], '--duration "0" is not between', '--duration 60s'],
+  [['run', '--restart', 'true'], '--restart is for an endpoint by URL', 'give --subject a URL'],
   [['run', '--wait', '9s'], '--wait is for an endpoint by URL', 'give --subject a URL'],
   [['run', 'attachstorm'], 'there is no workload "attachstorm"', 'did you mean attach-storm?'],
   [['run', '--oracle', 'sate'], 'there is no oracle "sate"', 'did you mean state?'],

@@ -1,9 +1,9 @@
-import { writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import pg from 'pg'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { type Event, eventsOf, goldeneye, newPlace, type Place } from './cli.js'
+import { type Event, eventsOf, goldeneye, newPlace, type Place, start, until } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
 
 /** A statement of the workload, and none of the first questions. */
@@ -160,28 +160,46 @@ test('a server that listens and serves nobody after a question of the probe is r
 const ENDS_AT_42 = 'CREATE TABLE t AS SELECT 1 AS i;\nSELECT i FROM t;\nSELECT i + 42 FROM t;\n'
 
 /** The arguments for a server that ends at each 42, and for a command that starts it again. */
-async function restartedAt42({ folder }: Place) {
+async function restartedAt42({ folder }: Place, before = 'true') {
   writeFileSync(join(folder, 'a.sql'), ENDS_AT_42)
   const backWithFile = join(folder, 'start')
-  const { url } = await unrulyServer({ does: 'ends', at: /\+ 42/, backWithFile })
-  return { url, args: [...PATIENT, '--subject', url, '--restart', `touch ${backWithFile}`] }
+  const server = await unrulyServer({ does: 'ends', at: /\+ 42/, backWithFile })
+  const restart = ['--restart', `${before} && touch ${backWithFile}`]
+  return { server, args: [...PATIENT, '--subject', server.url, ...restart] }
 }
 
 test('replay confirms a crash with --restart, and leaves the server up and clean', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
-  const { url, args } = await restartedAt42(place)
+  const { server, args } = await restartedAt42(place)
   const { code } = await goldeneye(place, ['replay', 'a.sql', ...args])
   expect(code).toBe(1)
   expect(ofType(place, 'finding-closed')).toMatchObject([
     { status: 'confirmed', mismatch: { mismatch: 'crash' } },
   ])
-  const client = new pg.Client(url)
+  const client = new pg.Client(server.url)
   await client.connect()
   const left = await client.query("FROM duckdb_schemas() WHERE schema_name LIKE 'goldeneye%'")
   await client.end()
   expect(left.rows).toEqual([])
+})
+
+test('after SIGINT during a restart, replay does not end the server again', {
+  timeout: 900_000,
+}, async () => {
+  const place = newPlace()
+  const [asked, go] = [join(place.folder, 'asked'), join(place.folder, 'go')]
+  const waiting = `touch ${asked}; until test -e ${go}; do sleep 0.1; done`
+  const { server, args } = await restartedAt42(place, waiting)
+  const running = start(place, ['replay', 'a.sql', ...args])
+  await until(running, () => existsSync(asked) || undefined)
+  running.kill('SIGINT')
+  await until(running, () => running.printed().includes('once more ends at once') || undefined)
+  writeFileSync(go, '')
+  expect((await running.ended).code).toBe(130)
+  expect(server.times).toBe(1)
+  expect(ofType(place, 'finding-closed').filter(isCrash)).toHaveLength(1)
 })
 
 test('reduce makes a crash smaller with --restart', { timeout: 900_000 }, async () => {

@@ -26,7 +26,7 @@ export async function openRestartedSides(
     // A statement that ends the server would fail the cases of all other lanes.
     lanes: async () => [sides],
     close: async () => {
-      if (sides.subject.isSuspect && !sides.subject.gone && !signal.aborted) await restart('doubt')
+      if (sides.subject.isSuspect && !sides.subject.gone) await restart('doubt')
       await opened.close()
     },
   }

@@ -17,6 +17,8 @@ const PAUSE_MS = 100
 export class Restarter {
   /** Whether the server has stayed unusable before. Then it is not waited for again. */
   private wasStuck = false
+  /** Whether the command has not brought it back in time. Then it is not run again while the server is down. */
+  private isInVain = false
 
   constructor(
     private readonly command: string,
@@ -27,9 +29,11 @@ export class Restarter {
     let isRun = false
     for (const endpoint of endpoints) {
       if (await isUp(endpoint)) continue
+      if (this.isInVain) return isRun
       await this.start(endpoint)
       isRun = true
     }
+    if (!isRun) this.isInVain = false
     const [first] = endpoints
     const isStuck = trouble === 'stays' || (trouble === 'fails' && this.wasStuck)
     if (isRun || !isStuck || !first) return isRun
@@ -54,7 +58,8 @@ export class Restarter {
     while (!(await isUp(endpoint))) {
       if (endpoint.over?.aborted) return
       if (state.code !== 0) return this.say(failed())
-      if (performance.now() - startedMs > msMax) return this.say('the server did not come back')
+      this.isInVain = performance.now() - startedMs > msMax
+      if (this.isInVain) return this.say('the server did not come back')
       await pause(PAUSE_MS)
     }
     if (state.code !== 0 && stopMs > 0) this.say(failed())

@@ -35,7 +35,9 @@ export function reachOf(finding: Headlined, sentence: string): string {
   const isNamed = sentence.includes(text.slice(0, NAMED_LENGTH))
   if (!OF_STATEMENT.includes(mismatch.mismatch) || !isNamed) return ''
   const kinds = finding.seenAt?.filter((kind) => kind !== statementKind(text)) ?? []
-  return kinds.length > 0 ? `; also at ${visible(listed(kinds, TYPES_LENGTH_MAX))}` : ''
+  return kinds.length > 0
+    ? `; also in some statements: ${visible(listed(kinds, TYPES_LENGTH_MAX))}`
+    : ''
 }
 
 /** A list or a struct of a type that fails is left out: it fails because of that type, and would hide the others. */

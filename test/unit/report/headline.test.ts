@@ -614,7 +614,7 @@ test('an error names the other kinds of statement at which it came', () => {
   const mismatch = { mismatch: 'outcome', subject: 'error transaction XX000: it is aborted' }
   const more = { sighting, seenAt: ['COMMIT', 'ROLLBACK'] }
   expect(headline(mismatch, { text: 'COMMIT' }, more)).toBe(
-    'an error comes at COMMIT: it is aborted; also at ROLLBACK',
+    'an error comes at COMMIT: it is aborted; also in some statements: ROLLBACK',
   )
 })
 

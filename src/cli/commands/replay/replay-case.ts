@@ -181,7 +181,8 @@ async function lookAt(
   const tell = (phase: string) => run.record.within(`${one.name}: ${phase}`)
   tell(`looking into a ${kindText(found.mismatch)}`)
   const { signal } = investigation
-  const settings = { ...investigation.settings, ...(isLong && { signal }) }
+  // A run that ends the server takes as long as its restart.
+  const settings = { ...investigation.settings, ...((isLong || opened.restart) && { signal }) }
   const record = new CaseLog(one, place)
   const from = { workload: one.name, seed: '0', index }
   const options = { ...investigation, settings, tell, known, isFile: true }
