@@ -258,7 +258,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (!subject.includes('bytes ')) return undefined
     const kind = statementKind(statementOf(finding))
     if (kind === 'COPY' && summary.includes("type 'Z'"))
-      return 'COPY FROM STDIN loads nothing: the endpoint ends the command before a client can send its rows'
+      return `COPY FROM STDIN loads nothing in the ${copyFormatOf(finding)} format: the endpoint ends the command before a client can send its rows`
     if (summary.includes('COPY TO STDOUT that has not begun'))
       return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
     const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
@@ -279,6 +279,11 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   state: endState,
   nodes: endState,
+}
+
+/** A server may have only some of the formats. */
+function copyFormatOf(finding: Headlined): string {
+  return /\bSTDIN\b.*\b(CSV|BINARY)\b/is.exec(statementOf(finding))?.[1]?.toLowerCase() ?? 'text'
 }
 
 /** What the subject says always, and what would have been right each time. */

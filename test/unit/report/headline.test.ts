@@ -647,3 +647,20 @@ test('a prepared statement that any simple query spoils says so', () => {
     'an error comes at a repeated SELECT 1 as a prepared statement after a simple query: closed',
   )
 })
+
+test.each([
+  ['COPY csv FROM STDIN', 'text'],
+  ['COPY t FROM STDIN (FORMAT CSV)', 'csv'],
+])('%s that is ended at once names its format', (text, format) => {
+  const summary = "the endpoint broke the protocol: a message of type 'Z' has no place here"
+  expect(headline({ mismatch: 'protocol', summary, subject: 'bytes 5a' }, { text })).toContain(
+    `COPY FROM STDIN loads nothing in the ${format} format`,
+  )
+})
+
+test('the type of a server that sends no modifiers has its name', () => {
+  const sighting = { skeleton: '', types: [], shows: 'UUID became oid 1043 modifier 0' }
+  expect(headline({ mismatch: 'type' }, {}, { sighting })).toBe(
+    'columns of type UUID are described as text',
+  )
+})
