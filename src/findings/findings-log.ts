@@ -11,7 +11,6 @@ import { findingEvents } from './finding-events.js'
 import type { FindingsRecord, SeenDifference } from './findings.js'
 import { answersId } from './identity/answers-id.js'
 import { isOfAnyStatement } from './identity/difference-key.js'
-import { culprit } from './identity/signature.js'
 import type { Finding } from './investigate/finding.js'
 import { lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
@@ -91,9 +90,11 @@ export class FindingsLog implements FindingsRecord {
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
-    const how = isConsequence
-      ? {}
-      : { shows: waysOf(key), at: kindOfText(culprit(mismatch, difference.evidence.plan)) }
+    const step = difference.evidence.plan.steps[mismatch.stepIndex ?? -1]
+    const { sql, postgres } = step?.kind === 'statement' ? step.statement : {}
+    // Only the profile knows which of two texts the subject was sent.
+    const at = postgres === undefined ? kindOfText(sql) : undefined
+    const how = isConsequence ? {} : { shows: waysOf(key), at }
     if (this.isFirst(JSON.stringify([id, how, answers]), from))
       this.emit({ type: 'finding-seen', id, workload, index, ...how, answers })
   }

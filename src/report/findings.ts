@@ -114,14 +114,10 @@ export function groupFindings(events: readonly RunEvent[]) {
   for (const { cause, sighting, status, mismatch, steps } of byId.values()) {
     const first = byId.get(cause ?? '')
     // What could not be run again only looks like its cause, and says nothing of how far that reaches.
-    if (first && sighting && status !== 'unconfirmed')
-      byId.set(
-        first.id,
-        withWay(first, {
-          shows: waysOf(sighting),
-          at: kindOfText(steps[mismatch.stepIndex ?? -1]?.text),
-        }),
-      )
+    if (!first || !sighting || status === 'unconfirmed') continue
+    const step = steps[mismatch.stepIndex ?? -1]
+    const at = step?.driver ? undefined : kindOfText(step?.text)
+    byId.set(first.id, withWay(first, { shows: waysOf(sighting), at }))
   }
   // A cause is as grave as the gravest finding that it explains.
   const gravest = [...byId.values()].toSorted(

@@ -153,7 +153,13 @@ function answersOf(
 ): readonly [string, string] {
   if (mismatch === 'server-report') return ['', '']
   const [left, right] = [reference, subject].map((history) => {
-    const outcome = stepIndex === undefined ? undefined : lastOutcome(history, stepIndex)
+    const outcomes = history.records[stepIndex ?? -1]?.outcomes ?? []
+    // What breaks the protocol behind an error is a fault of its own, which a simpler delivery may not have.
+    const isBehindError =
+      ABOUT_ERRORS.has(mismatch) &&
+      outcomes.at(-1)?.kind === 'violation' &&
+      outcomes.at(-2)?.kind === 'error'
+    const outcome = outcomes.at(isBehindError ? -2 : -1)
     const isTold = ABOUT_ERRORS.has(mismatch) && outcome?.kind === 'error'
     return isTold
       ? `${answer(outcome)}: ${messageTemplate(outcome.message, plan)}`

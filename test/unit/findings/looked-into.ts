@@ -38,6 +38,7 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
     const cases = record.findings.map((one) => statementsOf(one.case.plan).map(({ sql }) => sql))
     return {
       cases: cases.map((texts) => texts.join('; ')),
+      deliveries: record.findings.map((one) => statementsOf(one.case.plan).at(-1)?.delivery),
       causes: new Set(record.causes).size,
       diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
       seen: record.unfollowed,

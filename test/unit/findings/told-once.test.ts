@@ -3,6 +3,7 @@ import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { wire } from '../../../oracles/wire/wire.js'
+import type { Session, Target } from '../../../src/model/target.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
 import { textReader } from '../../../src/values/postgres/from-pg-text.js'
 import {
@@ -280,4 +281,23 @@ ${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT IN
     /[\w)];\s*\w/.test(sql) ? `SELECT error('syntax error at or near "INSERT"')` : sql,
   )
   expect((await lookedInto(text, HONEST, refusing)).cases).toHaveLength(1)
+})
+
+test('an error is not blamed on the delivery in which the endpoint also goes on after it', async () => {
+  const refusing = mistakenTarget(two.honest, (sql) => sql.replace('range', 'no_such_function'))
+  const goingOn: Target = {
+    ...refusing,
+    open: async (...where) => {
+      const session = await refusing.open(...where)
+      const send: Session['send'] = async (sent, limits) => {
+        const reply = await session.send(sent, limits)
+        if (sent.delivery === 'simple' || reply.outcomes.at(-1)?.kind !== 'error') return reply
+        const what = "a message of type '2' has no place here"
+        return { ...reply, outcomes: [...reply.outcomes, { kind: 'violation', what, hex: '32' }] }
+      }
+      return { ...session, send }
+    },
+  }
+  const { deliveries } = await lookedInto('-- @delivery extended\nFROM range(1);', HONEST, goingOn)
+  expect(deliveries[0]).toBe('simple')
 })
