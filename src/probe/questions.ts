@@ -65,6 +65,8 @@ const WAYS: readonly Statement[] = [
   statement('SELECT i FROM range(5) AS r(i)', { delivery: 'extended', wire: { fetchRows: 2 } }),
   // With one row in each group, an aggregate that may choose has only one right answer.
   statement('SELECT i, any_value(i) AS v FROM range(2) AS r(i) GROUP BY i'),
+  // A server that searches the text for `update ` takes this for a statement without rows.
+  statement('SELECT 1 AS last_update FROM range(1)'),
   // PostgreSQL cuts names at 63 bytes, and a buffer may cut a value at 1 MiB.
   statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),
   statement("SELECT repeat('a', 1100000) AS v"),

@@ -46,7 +46,14 @@ function otherTypes(finding: Headlined, own: readonly string[]): readonly string
   const plain = new Set(all.filter((type) => !NESTED.test(type)).map(bare))
   const follows = (type: string) => NESTED.test(type) && partsOf(type).some((one) => plain.has(one))
   const names = all.filter((type) => !follows(type)).map(bare)
-  return [...new Set(names)].filter((name) => !own.map(bare).includes(name))
+  return varied([...new Set(names)].filter((name) => !own.map(bare).includes(name)))
+}
+
+/** Only a few are shown, so the first of each family comes before TIMESTAMP_S and its like. */
+function varied(types: readonly string[]): readonly string[] {
+  const familyOf = (type: string) => (type.endsWith(']') ? 'LIST' : type.replace(/^TIME.*/, 'TIME'))
+  const isFirst = (type: string) => types.find((one) => familyOf(one) === familyOf(type)) === type
+  return [...new Set([...types.filter(isFirst), ...types])]
 }
 
 export const NESTED = /\]$|^(?:STRUCT|MAP|UNION)\b/
@@ -57,7 +64,7 @@ function partsOf(type: string): readonly string[] {
 }
 
 function bare(type: string): string {
-  return visible(type.replace(/\(.*\)/s, ''))
+  return visible(type.replace(/^STRUCT(?=\(""\s)/, 'unnamed STRUCT').replace(/\(.*\)/s, ''))
 }
 
 /** The other ways in which a finding showed. One that was seen in another format does not prove what the headline says. */

@@ -64,10 +64,28 @@ export function atStatement(finding: Headlined, isAtEnd = false): string {
       : ''
   const again = isRepeated(finding) ? 'a repeated ' : ''
   const shown = text ? `${count || again}${text}` : stepOf(finding) && 'an empty statement'
-  const rest = withDelivery(stepOf(finding)) + after
+  const rest = withDelivery(stepOf(finding)) + neededType(finding) + after
   const isWhole = isAtEnd && !rest && finding.reduced?.minimal
   return shown ? ` at ${isWhole ? shown : clip(shown, STATEMENT_LENGTH_MAX)}${rest}` : ''
 }
+
+/** The reduction makes a column or parameter INTEGER where it can. Another type is needed, and a write does not show it. */
+function neededType(finding: Headlined): string {
+  const { mismatch, reduced, steps = [], sighting } = finding
+  const isWrite = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY)$/.test(statementKind(statementOf(finding)))
+  if (!reduced?.minimal || !isWrite || !FAILS.includes(mismatch.mismatch)) return ''
+  const columns = steps.flatMap(
+    ({ text }) => ONE_COLUMN.exec(text)?.[1]?.replaceAll(' [', '[') ?? [],
+  )
+  const parameters = sighting?.skeleton.includes('?') ? sighting.types : []
+  const [type, ...more] = new Set([...columns, ...parameters].filter((one) => one !== 'INTEGER'))
+  return type && more.length === 0 ? `, for the type ${type}` : ''
+}
+
+const FAILS = ['outcome', 'crash', 'hang']
+
+/** A table with one column that has only a type. */
+const ONE_COLUMN = /^CREATE TABLE [^(]+\(\w+ (\w+(?:\(.*\))?(?: ?\[\d*\])*)\)$/
 
 /** Whether a smallest case needs its statement twice in the same way, as a stale plan or a cache does. */
 function isRepeated({ steps = [], mismatch: { stepIndex = 0 }, reduced }: Headlined): boolean {

@@ -57,18 +57,21 @@ function typeNames(finding: Headlined, { type, how }: WrongValue): readonly stri
     if (becameFinite(finding)) return one.includes(': infinity became ')
     return isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`)
   }
-  const named = (one: string) => {
-    // `shows` does not tell an array from a list, and has no inner type for one that is compared as a whole.
-    const [only = '', ...more] = sighting?.types ?? []
-    if (one === type && more.length === 0 && (one === 'LIST' || /^\w+\[\d+\]$/.test(only)))
-      return only || one
-    // Where a whole MAP or STRUCT cannot be read, the type of its first part is there by chance.
-    const whole = isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one
-    return whole.replaceAll(' in LIST', '[]')
-  }
-  const others = typesIn(inItsFormat(finding).filter(isAlike)).map(named)
+  // Where a whole MAP or STRUCT cannot be read, the type of its first part is there by chance.
+  const named = (one: string) =>
+    (isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one).replaceAll(
+      ' in LIST',
+      '[]',
+    )
+  // `shows` has no inner type for a list that is compared as a whole, and takes an array for a list.
+  const only = sighting?.types.length === 1 ? sighting.types.join() : ''
+  const isArray = /^\w+\[\d+\]$/.test(only)
+  const own = (type === 'LIST' || isArray ? only : '') || named(type)
+  const others = typesIn(inItsFormat(finding).filter(isAlike))
+    .filter((one) => one !== type && !(isArray && one.endsWith(' in LIST')))
+    .map(named)
   // Only a few are shown, and plain types say more than lists of them.
-  return [...new Set([named(type), ...others.filter((one) => !NESTED.test(one)), ...others])]
+  return [...new Set([own, ...others.filter((one) => !NESTED.test(one)), ...others])]
 }
 
 /** In parentheses. It is left out where the cause makes values of this type wrong in no particular way, too. */

@@ -664,3 +664,36 @@ test('the type of a server that sends no modifiers has its name', () => {
     'columns of type UUID are described as text',
   )
 })
+
+test.each([
+  ['c INTEGER []', 'COPY t FROM STDIN', [], ', for the type INTEGER[]'],
+  ['c INTEGER', 'INSERT INTO t VALUES ($1)', ['BOOLEAN'], ', for the type BOOLEAN'],
+  ['c INTEGER', 'COPY t FROM STDIN', [], ''],
+  ['c INTEGER UNIQUE', 'COPY t FROM STDIN', [], ''],
+])('an error of a write names the type that it needs: %s, %s', (column, text, types, said) => {
+  const sides = { session: 'a', reference: '', subject: '' }
+  const steps = [`CREATE TABLE t (${column})`, text].map((one) => ({ ...sides, text: one }))
+  const sighting = { skeleton: text.replace('$1', '?'), types, shows: '' }
+  const more = { steps, sighting, reduced: { minimal: true } }
+  expect(headline({ mismatch: 'outcome', subject: 'error no', stepIndex: 1 }, {}, more)).toBe(
+    `an error comes at ${text}${said}: no`,
+  )
+})
+
+test('the types that cannot be sent begin with one of each family', () => {
+  const sighting = ofValue('DATE', { shows: 'fewer rows' })
+  const types = ['TIME_NS', 'TIMESTAMP', 'TIMESTAMP_S', 'STRUCT("" BLOB)', 'INTEGER[]']
+  const shows = types.map((type) => `${type}: fewer rows`)
+  expect(headline({ mismatch: 'row-count' }, {}, { sighting, shows })).toMatch(
+    /of type TIME_NS, unnamed STRUCT, INTEGER\[\], TIMESTAMP and 1 other$/,
+  )
+})
+
+test('a fault of arrays is not claimed for lists, which look the same in the log', () => {
+  const summary = '(["", ""]) became (not VARCHAR[2]: [, ])'
+  const sighting = ofValue('VARCHAR[2]', { shows: 'VARCHAR in LIST: a value became no value' })
+  const shows = ['VARCHAR in LIST in LIST: a value became no value']
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
+    /^a value of type VARCHAR\[2\] is not /,
+  )
+})
