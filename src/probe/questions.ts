@@ -186,7 +186,7 @@ const PREPARED: readonly Statement[] = [
   ALL_COLUMNS,
 ]
 
-/** A fault of one answer in fifty shows in so many rounds with a probability of 95 %. */
+/** If one answer in fifty is wrong, 150 reads get a wrong one with a probability of 95 %. */
 const COUNTER_ROUNDS = 150
 
 /** Workloads seldom send a query again after its answer has changed, and only that shows a stale cache. */

@@ -25,8 +25,8 @@ export async function simplifyDelivery(search: Search): Promise<void> {
 }
 
 /**
- * A statement between two in another delivery may only be needed as a message: a server may close a prepared statement at any simple
- * query. A plain query in its place shows that, and then the case does not blame the statement.
+ * Tries `SELECT 0` in place of a simple query that stands between two statements with another delivery. A server may close a prepared
+ * statement at any simple query. Then its text does not matter, and the smallest case must not blame it.
  */
 export async function simplifyBetween(search: Search): Promise<void> {
   for (let index = 1; index < search.plan.steps.length - 1; index += 1) {

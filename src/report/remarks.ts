@@ -189,7 +189,7 @@ export function findingRemarks(
   ])
 }
 
-/** All that a headline only counts, as in `and 24 others`. */
+/** Lists the types and statements that a headline shortens to `and 24 others`. */
 function reachLines({ shows, seenAt }: FindingSummary): readonly string[] {
   const all = new Set(shows)
   // What is wrong in the text of a result is so in the other formats, too.

@@ -154,7 +154,7 @@ function answersOf(
   if (mismatch === 'server-report') return ['', '']
   const [left, right] = [reference, subject].map((history) => {
     const outcomes = history.records[stepIndex ?? -1]?.outcomes ?? []
-    // What breaks the protocol behind an error is a fault of its own, which a simpler delivery may not have.
+    // A broken message after an error is a second fault. It is ignored, so that the error can be reduced to a simple query.
     const isBehindError =
       ABOUT_ERRORS.has(mismatch) &&
       outcomes.at(-1)?.kind === 'violation' &&

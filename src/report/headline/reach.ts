@@ -7,7 +7,7 @@ import type { Headlined } from './headline.js'
 import { statementOf } from './statement-words.js'
 
 const NAMES_MAX = 4
-/** So much of a statement is in every sentence that names it. */
+/** Long statements are clipped, so a sentence is searched only for their first characters. */
 const NAMED_LENGTH = 10
 /** The wrong value comes after its types, and must still fit. */
 export const TYPES_LENGTH_MAX = 45

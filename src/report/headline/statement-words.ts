@@ -69,7 +69,7 @@ export function atStatement(finding: Headlined, isAtEnd = false): string {
   return shown ? ` at ${isWhole ? shown : clip(shown, STATEMENT_LENGTH_MAX)}${rest}` : ''
 }
 
-/** The reduction makes a column or parameter INTEGER where it can. Another type is needed, and a write does not show it. */
+/** Names the type that a failing write depends on. The reduction makes columns and parameters INTEGER where it can, so any other type matters. */
 function neededType(finding: Headlined): string {
   const { mismatch, reduced, steps = [], sighting } = finding
   const isWrite = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY)$/.test(statementKind(statementOf(finding)))
@@ -103,7 +103,7 @@ function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
   const last = before.at(-1)
   if (steps[before.length - 1]?.reference.startsWith('error '))
     return `a failed ${statementKind(last ?? '')}`
-  // The reduction has put it in place of a statement that is only needed as a message.
+  // The reduction puts `SELECT 0` in place of a simple query whose text does not matter.
   if (last === 'SELECT 0' && !steps[before.length - 1]?.delivery) return 'a simple query'
   if (last === undefined || statementKind(last) === 'SELECT') return undefined
   if (!OF_SESSION.test(last)) return last

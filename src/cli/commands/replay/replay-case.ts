@@ -181,7 +181,7 @@ async function lookAt(
   const tell = (phase: string) => run.record.within(`${one.name}: ${phase}`)
   tell(`looking into a ${kindText(found.mismatch)}`)
   const { signal } = investigation
-  // A run that ends the server takes as long as its restart.
+  // With --restart, each execution may wait for the server, so Ctrl-C must stop a short case, too.
   const settings = { ...investigation.settings, ...((isLong || opened.restart) && { signal }) }
   const record = new CaseLog(one, place)
   const from = { workload: one.name, seed: '0', index }

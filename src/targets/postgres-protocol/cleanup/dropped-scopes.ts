@@ -2,7 +2,7 @@ import type { Profile } from '../../../model/profile.js'
 import { OWN_PREFIX } from '../../own-names.js'
 import { type Asked, dropLeftovers, leftoversQuery } from './leftovers.js'
 
-/** Drops the scopes of one target, and sees to it in the end that they are gone. */
+/** Drops the scopes of one target, and checks at the end that they are gone. */
 export class DroppedScopes {
   /** By its schema: why parts of a scope have stayed, and whether it needs a checkpoint. */
   private readonly all = new Map<string, { why: readonly string[]; isRisky: boolean }>()
