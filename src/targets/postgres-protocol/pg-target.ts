@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { assert, TargetLost, UsageError } from '../../model/errors.js'
+import { assert, TargetLost } from '../../model/errors.js'
 import type { NodeControl } from '../../model/node-control.js'
 import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
 import type { Driver, NodeChoice } from '../../model/plan.js'
@@ -18,14 +18,13 @@ import { withoutCapabilities } from '../../model/without-capability.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type FilesDirectory, type SecretSource } from '../binder.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
-import { OWN_PREFIX } from '../own-names.js'
 import { ScopeSchemas } from '../scope-schemas.js'
 import { readState } from '../state-queries.js'
 import { agreeing } from './agreement.js'
 import type { EndpointCheck } from './check-endpoint.js'
 import { Checkpoints } from './checkpoints.js'
 import { DroppedScopes } from './cleanup/dropped-scopes.js'
-import { dropLeftovers, leftoversQuery } from './cleanup/leftovers.js'
+import { leftoversQuery } from './cleanup/leftovers.js'
 import { psqlRemoval, psqlShell } from './cleanup/psql.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
@@ -324,20 +323,6 @@ export class PgTarget implements Target {
       ],
       notes: [],
     }
-  }
-
-  /** Drops what earlier runs left below this prefix, which starts with `goldeneye_`. Returns the dropped names. */
-  async sweep(prefix: string = OWN_PREFIX): Promise<readonly string[]> {
-    if (!prefix.startsWith(OWN_PREFIX))
-      throw new UsageError(
-        `"${prefix}" is not a prefix of goldeneye's own names.`,
-        `Only names that start with ${OWN_PREFIX} are swept.`,
-      )
-    const dropped: string[] = []
-    const how = { profile: this.profile, isRisky: this.mayBeFile }
-    for (const node of await this.nodes.homes())
-      dropped.push(...(await dropLeftovers(node, prefix, how)).dropped)
-    return dropped
   }
 
   async close(): Promise<void> {

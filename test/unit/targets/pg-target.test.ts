@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import pg from 'pg'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
-import { TargetLost, UsageError } from '../../../src/model/errors.js'
+import { TargetLost } from '../../../src/model/errors.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { CAPABILITIES } from '../../../src/model/profile.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
@@ -33,6 +34,16 @@ async function openTarget(port: number, more: Partial<PgTargetOptions> = {}) {
   })
   onTestFinished(() => target.close())
   return target
+}
+
+/** The names of goldeneye's schemas and databases on a server. */
+async function ownNames(port: number): Promise<readonly unknown[]> {
+  const client = new pg.Client({ host: '127.0.0.1', port, user: 'u', database: 'lab' })
+  await client.connect()
+  const { rows } = await client.query(`SELECT schema_name AS name FROM duckdb_schemas()
+UNION ALL SELECT database_name FROM duckdb_databases() ORDER BY 1`)
+  await client.end()
+  return rows.map(({ name }) => name).filter((name) => name.startsWith('goldeneye_'))
 }
 
 /** A server, a target on it, and a session in a fresh scope. */
@@ -68,7 +79,7 @@ test('an endpoint that nobody has seen is probed, and nothing of the probe is le
   expect([...target.profile.capabilities].sort()).toEqual(CAPABILITIES.toSorted())
   expect(target.profile.batches).toBe('each')
   expect(target.profile.statusAfterError).toBe('duckdb')
-  expect(await target.sweep()).toEqual([])
+  expect(await ownNames(port)).toEqual([])
 })
 
 describe('a statement', () => {
@@ -181,9 +192,6 @@ describe('what is dropped', () => {
       "SELECT schema_name FROM duckdb_schemas() WHERE NOT internal AND schema_name <> 'main' UNION ALL SELECT database_name FROM duckdb_databases() WHERE database_name = 'goldeneye_1_y' ORDER BY 1",
     )
     expect(outcomes.map(shape)).toEqual([[['${schema}'], ['goldeneye_10'], ['not_ours']]])
-    await again.close()
-    expect([...(await target.sweep())].sort()).toEqual(['goldeneye_1', 'goldeneye_10'])
-    await expect(target.sweep('not_')).rejects.toThrow(UsageError)
   })
 
   test('is never a schema that is not named for us', async () => {
@@ -235,7 +243,7 @@ describe('the schema of a scope', () => {
     const { outcomes } = await send(session, 'SELECT current_schema()')
     expect(outcomes.map(shape)).toEqual([[['${schema}']]])
     await target.clean(SCOPE)
-    expect(await target.sweep()).toEqual([])
+    expect(await ownNames(port)).toEqual([])
   })
 
   test('is no leftover where it was dropped and the answer was lost', async () => {
@@ -243,7 +251,7 @@ describe('the schema of a scope', () => {
     const target = await openTarget(await losingAnswerTo(`DROP SCHEMA "${SCOPE.schema}"`, port))
     await target.reset(SCOPE)
     await target.clean(SCOPE)
-    expect([target.leftovers, await target.sweep()]).toEqual([[], []])
+    expect([target.leftovers, await ownNames(port)]).toEqual([[], []])
   })
 
   test('is dropped at the end where that failed after its case', async () => {
@@ -253,7 +261,7 @@ describe('the schema of a scope', () => {
     await target.clean(SCOPE)
     expect(target.leftovers).toHaveLength(1)
     await target.close()
-    expect([target.leftovers, await (await openTarget(port)).sweep()]).toEqual([[], []])
+    expect([target.leftovers, await ownNames(port)]).toEqual([[], []])
   })
 
   test('is dropped at the end where it has come back, as after a ROLLBACK on a pooled connection', async () => {
@@ -264,7 +272,18 @@ describe('the schema of a scope', () => {
     await other.reset(SCOPE)
     await other.reset({ schema: `${SCOPE.schema}0` })
     await target.close()
-    expect([target.leftovers, await other.sweep()]).toEqual([[], [`${SCOPE.schema}0`]])
+    expect([target.leftovers, await ownNames(port)]).toEqual([[], [`${SCOPE.schema}0`]])
+  })
+
+  test('is reported where the check at the end gets no answer', async () => {
+    const server = await startServer()
+    const target = await openTarget(server.port)
+    await target.reset(SCOPE)
+    await target.clean(SCOPE)
+    await server.stop()
+    expect(target.leftovers).toEqual([])
+    await target.close()
+    expect(target.leftovers).toHaveLength(1)
   })
 
   test('is not taken over from somebody else, however often it is tried', async () => {
