@@ -36,12 +36,18 @@ export function symptomsOf(key: DifferenceKey): readonly Look[] {
  */
 export function upstreamOf(
   plan: Plan,
-  { kind, shows }: DifferenceKey,
+  { kind, shows, change = '' }: DifferenceKey,
   isMinimal: boolean,
 ): readonly Look[] {
+  // `shows` has the first answer to a text, and `change` the last.
+  const mayFail = shows.includes(' done ') || change.startsWith('no error any more')
   return [
+    kind === 'crash' &&
+      constantFault({
+        kind,
+        shows: mayFail ? shows.replace(/ where .*/, ' where error any was right') : shows,
+      }),
     statementsOf(plan).some(isSeveralInOne) && LEAVES_OUT,
-    kind === 'crash' && constantFault({ kind, shows: shows.replace(' done ', ' error any ') }),
     shows.endsWith('not UTF-8') && constantFault({ kind, shows, fault: 'binary' }),
     isMinimal && isOfStored({ kind, shows }) && STORES_WRONG,
   ]
@@ -271,13 +277,19 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   return [unread || (manner && `${manner}, alone`), (isMistaken || raw) && type, raw]
 }
 
-/** A server writes binary results and the data of COPY with code of their own, which is wrong for many types at once. */
+/**
+ * A server writes binary results and the data of COPY with code of their own, which is wrong for many types at once. Dates and
+ * times it leaves to one library.
+ */
 function unreadOf(plan: Plan, { shows, fault }: DifferenceKey): Look {
   if (!/became (?:no value|an empty text)$/.test(shows) && fault !== RAW_BYTES) return undefined
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
   if (isAsked || fault?.startsWith('bytes ')) return 'unreadable in binary'
-  return deliveryOf(plan) === 'copy' && 'unreadable in COPY'
+  if (deliveryOf(plan) === 'copy') return 'unreadable in COPY'
+  return OF_MOMENT.test(shows) && 'unreadable dates and times'
 }
+
+const OF_MOMENT = /^(?:DATE|TIME)[\w ]*(?<! in [A-Z]+): a value became no value$/
 
 const AS_BYTES = /not UTF-8$|described as text and come as binary$/
 

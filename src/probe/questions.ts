@@ -25,6 +25,7 @@ export function questionPlans(
 ): readonly Plan[] {
   if (!has('duckdb-types')) return []
   const reads = [
+    planOfStatements(ERRORS),
     ...together(typeQuestions()),
     ...together(asked(CLAUSES).map(({ sql }) => statement(sql))),
   ]
@@ -70,13 +71,17 @@ const WAYS: readonly Statement[] = [
   // PostgreSQL cuts names at 63 bytes, and a buffer may cut a value at 1 MiB.
   statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),
   statement("SELECT repeat('a', 1100000) AS v"),
-  statement('SELECT * FROM no_such_table'),
-  statement("SELECT CAST('duck' AS INTEGER)"),
-  statement('SELEC 1'),
   statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
   statement('SELECT 1; SELECT 2; SELECT 3', { delivery: 'pipeline' }),
   statement('SELECT 1; SELECT * FROM no_such_table; SELECT 2', { delivery: 'pipeline' }),
   statement('SELECT 4'),
+]
+
+/** In a plan of their own, so that no other difference hides that they all have one SQLSTATE. */
+const ERRORS: readonly Statement[] = [
+  statement('SELECT * FROM no_such_table'),
+  statement("SELECT CAST('duck' AS INTEGER)"),
+  statement('SELEC 1'),
 ]
 
 const TABLE = 'CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR)'

@@ -202,6 +202,21 @@ test('an endpoint that closes the connection at errors does so at its own, and m
   ).toEqual([0, 0, 2])
 })
 
+test('a text whose last statement fails closes the connection as any error does, although statements are left out, too', () => {
+  const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;`
+  const shows = 'unknown connection-lost where rows was right'
+  expect(
+    causesOf(
+      [batch('SELECT 0; SELECT 0'), { kind: 'outcome', shows: 'nothing where rows was right' }],
+      ['SELECT 0 FROM none;', { kind: 'crash', shows: shows.replace('rows', 'error catalog') }],
+      [
+        batch('SELECT 0; SELECT 0 FROM t'),
+        { kind: 'crash', shows, change: 'no error any more: no t' },
+      ],
+    ),
+  ).toEqual([0, 1, 1])
+})
+
 test('what needs several statements in one text follows from those that are left out', () => {
   const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;`
   expect(
