@@ -1,6 +1,7 @@
 import type { LostConnection } from '../execute/execute.js'
 import { isOutage } from '../judge/outage.js'
 import { clipLine } from '../model/clip.js'
+import { LOST_SINCE } from '../model/diagnoses.js'
 import { TargetLost } from '../model/errors.js'
 import type { History } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'
@@ -205,7 +206,7 @@ export function observedText(
   if (!(because instanceof TargetLost))
     return `${summary}; the time was over before it could be run again`
   return isLast
-    ? `${summary}; since then ${lowerFirst(because.reason)}`
+    ? `${summary}${LOST_SINCE}${lowerFirst(because.reason)}`
     : `${summary}; the endpoint went on, and was lost before this could be run again`
 }
 

@@ -13,6 +13,7 @@ export function stepsShown(evidence: Evidence) {
     ...(drivers.get(step.session) && { driver: drivers.get(step.session) }),
     text: stepText(step),
     ...(step.kind === 'statement' && howSent(step.statement)),
+    ...describedBy(evidence.subject.records[index]),
     reference: answer(evidence.reference.records[index]),
     subject: answer(evidence.subject.records[index]),
   }))
@@ -32,6 +33,12 @@ export function stepText(step: Step): string {
   if (step.kind !== 'statement') return `-- ${step.kind} session ${step.session}`
   const { sql, postgres } = step.statement
   return postgres === undefined ? sql : `${sql}\n-- in PostgreSQL's words:\n${postgres}`
+}
+
+function describedBy(record: StepRecord | undefined) {
+  const outcome = record?.outcomes.at(-1)
+  const [only, ...more] = outcome?.kind === 'rows' ? outcome.columns : []
+  return only?.type.kind === 'pg' && more.length === 0 && { oid: only.type.oid }
 }
 
 function answer(record: StepRecord | undefined): string {

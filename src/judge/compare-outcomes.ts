@@ -1,10 +1,10 @@
+import { ABOUT_SQLSTATES } from '../model/diagnoses.js'
 import { type Done, type Failure, isDiskFull, type Outcome, type Rows } from '../model/outcome.js'
 import type { Ignored } from '../model/verdict.js'
 import { errorName } from '../sql/duckdb-error.js'
 import { type Difference, describeOutcome } from './describe.js'
 import { classesOf, isRefusal, isRefusalOfGood, isSentAsRefusal, sameClass } from './error-class.js'
 import { compareRows, type RowRules } from './rows/compare-rows.js'
-import { ABOUT_SQLSTATES } from './sqlstates.js'
 import { sameTag } from './tags.js'
 
 export type OutcomeVerdict =

@@ -1,16 +1,10 @@
+import { ABOUT_SQLSTATES } from '../model/diagnoses.js'
 import type { ErrorClass } from '../model/error-class.js'
 import type { Evidence } from '../model/history.js'
 import type { Failure } from '../model/outcome.js'
 import type { Mismatch } from '../model/verdict.js'
 import { describeOutcome } from './describe.js'
 import { isRefusal } from './error-class.js'
-
-/** Mismatches about how an endpoint chooses its SQLSTATEs. They end before a colon and the errors of the case. */
-export const ABOUT_SQLSTATES = {
-  unsupported:
-    'SQLSTATE 0A000 says that a feature is not supported, and the text of the error does not',
-  one: 'one SQLSTATE stands for errors of different classes',
-} as const
 
 /** Errors that no client treats alike. Within one group servers choose SQLSTATEs in different ways. */
 const GROUPS: Readonly<Partial<Record<ErrorClass, string>>> = {

@@ -25,6 +25,18 @@ export const DIAGNOSES = {
   binaryParameter: 'a binary parameter is read as another value',
 } as const
 
+/** What a headline says where the stored words claim more than the test for the fault has shown. */
+const IN_HEADLINE: Readonly<Record<string, string>> = {
+  // A pool that lends a connection for each statement answers the same question in the same way.
+  [DIAGNOSES.sharedConnection]: 'sessions have no connection of their own',
+  // goldeneye closes a session as drivers do. A socket that breaks may be handled elsewhere.
+  [DIAGNOSES.commitsAtEnd]: 'an open transaction is committed when its client sends Terminate',
+}
+
+export function diagnosisText(diagnosis: string): string {
+  return IN_HEADLINE[diagnosis] ?? diagnosis
+}
+
 const NO_EFFECT = /^(?:an earlier|a second) [A-Z ]+ has no effect$/
 
 /** The fault that a diagnosis names, in the same words for all its forms. Undefined for one that only describes a symptom. */
@@ -44,3 +56,13 @@ export function staleCause(diagnosis: string | undefined): string | undefined {
 export const RAW_BYTES = 'raw bytes as text'
 export const UNQUOTED = 'elements without quotes'
 export const GOES_ON = 'answers after an error'
+
+/** Stands in what was observed of a statement after which the endpoint never answered again. */
+export const LOST_SINCE = '; since then '
+
+/** Mismatches about how an endpoint chooses its SQLSTATEs. They end before a colon and the errors of the case. */
+export const ABOUT_SQLSTATES = {
+  unsupported:
+    'SQLSTATE 0A000 says that a feature is not supported, and the text of the error does not',
+  one: 'one SQLSTATE stands for errors of different classes',
+} as const

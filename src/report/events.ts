@@ -48,6 +48,8 @@ const stepSchema = z.object({
   params: z.string().optional(),
   /** Whether one of its parameters is NULL. */
   hasNull: z.boolean().optional(),
+  /** By which the subject has described the column of its answer, where that has only one. */
+  oid: z.number().optional(),
   reference: z.string(),
   subject: z.string(),
 })

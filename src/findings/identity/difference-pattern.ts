@@ -1,7 +1,6 @@
 import { isOutage } from '../../judge/outage.js'
 import { differingCells } from '../../judge/rows/differing-cells.js'
-import { ABOUT_SQLSTATES } from '../../judge/sqlstates.js'
-import { GOES_ON, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
+import { ABOUT_SQLSTATES, GOES_ON, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
 import type { Evidence } from '../../model/history.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'

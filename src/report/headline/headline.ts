@@ -1,6 +1,5 @@
 import { aroundChange, clip } from '../../model/clip.js'
-import { GOES_ON, staleCause } from '../../model/diagnoses.js'
-import { UNFINISHED } from '../../model/outcome.js'
+import { DIAGNOSES, diagnosisText, GOES_ON, staleCause } from '../../model/diagnoses.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -8,6 +7,7 @@ import type { EventMismatch, EventOf, EventStep } from '../events.js'
 import { withMessageNames } from '../message-names.js'
 import { plural } from '../numbers.js'
 import { oneLine } from '../visible.js'
+import { hangText, lostText, notCancelled, outcomeText, wrongErrorText } from './error-words.js'
 import { listed, reachOf } from './reach.js'
 import {
   afterStep,
@@ -44,6 +44,7 @@ export interface Headlined {
   readonly write?: EventOf<'finding-closed'>['write']
   readonly diagnosis?: string
   readonly status?: string
+  readonly observed?: string
   readonly reduced?: { readonly minimal: boolean }
 }
 
@@ -75,7 +76,8 @@ export function headlineOf(asLogged: Headlined): string {
 /** Other settings than that of the smallest case may have their effect. */
 function diagnosisOf({ diagnosis, steps = [] }: Headlined): string | undefined {
   const names = steps.flatMap(({ text }) => SETTING.exec(text)?.[1] ?? [])
-  return names.length === 1 ? diagnosis?.replace(/ SET(?= has no )/, ` SET ${names}`) : diagnosis
+  const text = diagnosis && diagnosisText(diagnosis)
+  return names.length === 1 ? text?.replace(/ SET(?= has no )/, ` SET ${names}`) : text
 }
 
 const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
@@ -90,13 +92,9 @@ function withCounts(summary: string): string {
   )
 }
 
-/** The server's own words, without the class that goldeneye has given them. */
-function messageOf(error: string): string {
-  return error.replace(/^error (?:[^:]*: )?/, '')
-}
-
 /** A smallest case has a second session only if the fault needs it, and the last statement alone would mislead. */
-function sessionsOf({ steps = [], reduced }: Headlined): string | undefined {
+function sessionsOf({ steps = [], reduced, diagnosis }: Headlined): string | undefined {
+  if (diagnosis === DIAGNOSES.sharedConnection) return undefined
   const { size } = new Set(steps.map(({ session }) => session))
   return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
 }
@@ -165,20 +163,9 @@ function shortName(name: string): string {
   return withPlainNames(name.replace('${schema}.', ''))
 }
 
-/** Other schemas and databases have the name that their case gave them. */
+/** Other schemas and databases have the name that their case gave them. Its own schema has another one in each run. */
 function withPlainNames(text: string): string {
-  return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1')
-}
-
-/** Where the reference has stopped at a cancel request, and the subject has ended well or not at all. */
-function notCancelled(finding: Headlined): string | undefined {
-  const { mismatch, summary, reference, subject } = finding.mismatch
-  const isOn = mismatch === 'hang' || (mismatch === 'outcome' && !subject.startsWith('error '))
-  if (!isOn || !reference.startsWith('error interrupt')) return undefined
-  const step = stepOf(finding)
-  const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
-  const what = subject === '0 rows' ? summary : 'a cancel request does not stop a statement'
-  return `${what}${withDelivery(step && { ...step, delivery })}`
+  return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1').replaceAll('${schema}', 'goldeneye_…')
 }
 
 type Words = (finding: Headlined) => string | undefined
@@ -189,7 +176,8 @@ const WORDS: Readonly<Record<string, Words>> = {
     `the number of rows is wrong${during(finding)}: ${withCounts(finding.mismatch.summary)}`,
   'affected-rows': (finding) =>
     `the number of changed rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
-  order: (finding) => `the rows come in the wrong order${during(finding)}`,
+  order: (finding) =>
+    `${movedNulls(finding) ?? 'the rows come in the wrong order'}${during(finding)}`,
   'column-names': (finding) => {
     const { summary, reference, subject } = finding.mismatch
     const how = summary.startsWith('column ')
@@ -197,30 +185,10 @@ const WORDS: Readonly<Record<string, Words>> = {
       : summary
     return `a column has the wrong name${atStatement(finding)}: ${how}`
   },
-  crash: (finding) => {
-    const { summary, subject } = finding.mismatch
-    if (summary.startsWith('no session ')) return `no session can be opened: ${subject}`
-    // The connection may be there still, and the database behind it not.
-    if (subject.includes('(crash)')) return `${summary}: ${statementOf(finding) || 'a statement'}`
-    const [, error] = /^(error .*); unknown /.exec(stepOf(finding)?.subject ?? '') ?? []
-    return `the connection is closed${during(finding)}${error ? `, after the error: ${messageOf(error)}` : ''}`
-  },
-  hang: (finding) =>
-    `${finding.mismatch.subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`,
-  outcome: (finding) => {
-    const { mismatch } = finding
-    if (mismatch.subject.startsWith('error '))
-      return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
-    if (mismatch.reference.startsWith('error '))
-      return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(mismatch.reference)}`
-    return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
-  },
-  'error-class': (finding) => {
-    const { summary, subject } = finding.mismatch
-    const [, right] = /^(\S+) became (?:\S+(?: or \S+)*$|an internal error)/.exec(summary) ?? []
-    if (right === undefined) return undefined
-    return `an error of class ${right} is due${atStatement(finding)}, and another comes: ${subject.replace(/^error /, '')}`
-  },
+  crash: lostText,
+  hang: hangText,
+  outcome: outcomeText,
+  'error-class': wrongErrorText,
   status: (finding) => {
     const hasFailed = stepOf(finding)?.subject.startsWith('error ')
     const how = finding.mismatch.summary.replace('the transaction is', 'it is')
@@ -279,6 +247,17 @@ const WORDS: Readonly<Record<string, Words>> = {
   },
   state: endState,
   nodes: endState,
+}
+
+/** Undefined unless the result has one column, and only its NULLs stand at the other end. */
+function movedNulls({ mismatch: { reference, subject } }: Headlined): string | undefined {
+  const [ours = [], theirs = []] = [reference, subject].map((rows) => rows.split('\n').slice(1))
+  const values = (rows: readonly string[]) => rows.filter((one) => one !== 'NULL').join('\n')
+  const [right, said] = [ours, theirs].map((rows) =>
+    rows[0] === 'NULL' ? 'first' : rows.at(-1) === 'NULL' && 'last',
+  )
+  const isMoved = right && said && right !== said && values(ours) === values(theirs)
+  return isMoved ? `NULLs are sorted ${said} in place of ${right}` : undefined
 }
 
 /** A server may have only some of the formats. */

@@ -110,15 +110,23 @@ function unreadableText(
   if (isComputed || sighting.shows.startsWith('ENUM: '))
     return `a wrong value of type ${types}: ${sent}`
   const other = describedAs(finding)
-  return other
-    ? `${these} described and sent as ${other}: ${sent}`
+  if (other) return `${these} described and sent as ${other}: ${sent}`
+  return sighting.types.some((one) => ONLY_IN_DUCKDB.test(one))
+    ? `${these} sent as a text that cannot be read back: ${sent}`
     : `${these} not in PostgreSQL's text format: ${sent}`
 }
 
+/** PostgreSQL has no text format for these, so goldeneye reads several. */
+const ONLY_IN_DUCKDB = /^(?:MAP|UNION)\(|\[\d+\]/
+
 /** The type that the server takes this one for. Its text may then be right for that type. */
-function describedAs({ sighting, shows = [] }: Headlined): string | undefined {
-  const own = `${sighting?.types.join()} became `
-  return pgNameOf(shows.find((one) => one.startsWith(`${own}oid `))?.slice(own.length))
+function describedAs(finding: Headlined): string | undefined {
+  const { sighting, shows = [] } = finding
+  // No OID is wrong for a type that only DuckDB has, so no difference of types names this one.
+  const own = pgNameOf(`oid ${stepOf(finding)?.oid}`)
+  if (sighting?.fault === 'JSON' && /^jsonb?$/.test(own ?? '')) return own
+  const type = `${sighting?.types.join()} became `
+  return pgNameOf(shows.find((one) => one.startsWith(`${type}oid `))?.slice(type.length))
 }
 
 /** The summary of a wrong row. For a smallest case it shows only the wrong cells, and opaque values without quotes. */

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { GOES_ON, RAW_BYTES, UNQUOTED } from '../../../src/model/diagnoses.js'
+import {
+  DIAGNOSES,
+  GOES_ON,
+  LOST_SINCE,
+  RAW_BYTES,
+  UNQUOTED,
+} from '../../../src/model/diagnoses.js'
 import { lateAnswer } from '../../../src/model/outcome.js'
 import { type Headlined, headlineOf } from '../../../src/report/headline/headline.js'
 
@@ -132,7 +138,7 @@ test('a MAP that cannot be read is not named by the type of its values', () => {
   const sighting = { types: ['MAP(VARCHAR, INTEGER)'], shows: `INTEGER in MAP: ${how}` }
   const shows = [`DATE in MAP: ${how}`, `VARCHAR in MAP in LIST: ${how}`]
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
-    /^values of type MAP, MAP\[\] are not in PostgreSQL's text format/,
+    /^values of type MAP, MAP\[\] are sent as a text that cannot be read back/,
   )
 })
 
@@ -694,6 +700,57 @@ test('a fault of arrays is not claimed for lists, which look the same in the log
   const sighting = ofValue('VARCHAR[2]', { shows: 'VARCHAR in LIST: a value became no value' })
   const shows = ['VARCHAR in LIST in LIST: a value became no value']
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toMatch(
-    /^a value of type VARCHAR\[2\] is not /,
+    /^a value of type VARCHAR\[2\] is sent as /,
+  )
+})
+
+test('NULLs at the other end are named, and other rows in another order are not', () => {
+  const order = (reference: string, subject: string) =>
+    headline(
+      { mismatch: 'order', reference: `i\n${reference}`, subject: `i\n${subject}` },
+      { text: 'FROM t' },
+    )
+  expect(order('1\n2\nNULL', 'NULL\n1\n2')).toBe(
+    'NULLs are sorted first in place of last at FROM t',
+  )
+  expect(order('NULL\n1', '1\nNULL')).toBe('NULLs are sorted last in place of first at FROM t')
+  expect(order('1\n2\nNULL', 'NULL\n2\n1')).toBe('the rows come in the wrong order at FROM t')
+})
+
+test('a server that ends right after an error of its own is not blamed on the next statement', () => {
+  const steps = [
+    { session: 'a', text: 'COPY t TO STDOUT', reference: '1 row', subject: 'error io 58000: pipe' },
+    { session: 'a', text: 'SELECT 1', reference: '1 row', subject: 'unknown' },
+  ]
+  const lost = (observed?: string) =>
+    headline({ mismatch: 'crash', stepIndex: 1 }, {}, { steps, observed })
+  expect(lost(`closed${LOST_SINCE}nothing listens`)).toBe(
+    'the server ends one statement after an error at COPY t TO STDOUT: pipe',
+  )
+  expect(lost()).toBe('the connection is closed at SELECT 1')
+})
+
+test('a type that PostgreSQL lacks is not blamed for its format', () => {
+  const sent = (oid: number) =>
+    headline(
+      { mismatch: 'value', summary: '([1]) became (not INTERVAL[1]: [[0, 1]])' },
+      { oid },
+      {
+        sighting: ofValue('INTERVAL[1]', {
+          shows: 'INTERVAL in LIST: a value became no value',
+          fault: 'JSON',
+        }),
+      },
+    )
+  expect([sent(25), sent(114)]).toEqual([
+    'a value of type INTERVAL[1] is sent as a text that cannot be read back: [1] is sent as [[0, 1]]',
+    'a value of type INTERVAL[1] is described and sent as json: [1] is sent as [[0, 1]]',
+  ])
+})
+
+test('a diagnosis claims no more than its question has shown, and no placeholder is printed', () => {
+  const mismatch = { mismatch: 'outcome', subject: 'error catalog: no ${schema}' }
+  expect(headline(mismatch, { text: 'ROLLBACK' }, { diagnosis: DIAGNOSES.sharedConnection })).toBe(
+    'sessions have no connection of their own: an error comes at ROLLBACK: no goldeneye_…',
   )
 })

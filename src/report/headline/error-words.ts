@@ -1,0 +1,66 @@
+import { LOST_SINCE } from '../../model/diagnoses.js'
+import { UNFINISHED } from '../../model/outcome.js'
+import type { Headlined } from './headline.js'
+import { atStatement, during, statementOf, stepOf, withDelivery } from './statement-words.js'
+
+/** The server's own words, without the class that goldeneye has given them. */
+function messageOf(error: string): string {
+  return error.replace(/^error (?:[^:]*: )?/, '')
+}
+
+export function outcomeText(finding: Headlined): string {
+  const { mismatch } = finding
+  if (mismatch.subject.startsWith('error '))
+    return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
+  if (mismatch.reference.startsWith('error '))
+    return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(mismatch.reference)}`
+  return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`
+}
+
+export function wrongErrorText(finding: Headlined): string | undefined {
+  const { summary, subject } = finding.mismatch
+  if (summary.startsWith('SQLSTATE ')) return summary + atStatement(finding)
+  const [, right] = /^(\S+) became (?:\S+(?: or \S+)*$|an internal error)/.exec(summary) ?? []
+  if (right === undefined) return undefined
+  return `an error of class ${right} is due${atStatement(finding)}, and another comes: ${subject.replace(/^error /, '')}`
+}
+
+export function lostText(finding: Headlined): string {
+  const { summary, subject } = finding.mismatch
+  if (summary.startsWith('no session ')) return `no session can be opened: ${subject}`
+  // The connection may be there still, and the database behind it not.
+  if (subject.includes('(crash)')) return `${summary}: ${statementOf(finding) || 'a statement'}`
+  const [, error] = /^(error .*); unknown /.exec(stepOf(finding)?.subject ?? '') ?? []
+  if (error)
+    return `the connection is closed${during(finding)}, after the error: ${messageOf(error)}`
+  return afterOwnError(finding) ?? `the connection is closed${during(finding)}`
+}
+
+/**
+ * A process may end a moment after the statement that has harmed it. Where nothing could be run again, an error that only the subject
+ * gave at the step before is the better lead.
+ */
+function afterOwnError(finding: Headlined): string | undefined {
+  const { mismatch, steps = [], observed } = finding
+  const stepIndex = (mismatch.stepIndex ?? 0) - 1
+  const { reference = '', subject = '' } = steps[stepIndex] ?? {}
+  const isOwn = subject.startsWith('error ') && !reference.startsWith('error ')
+  if (!isOwn || !observed?.includes(LOST_SINCE)) return undefined
+  const at = atStatement({ ...finding, mismatch: { ...mismatch, stepIndex } })
+  return `the server ends one statement after an error${at}: ${messageOf(subject)}`
+}
+
+export function hangText(finding: Headlined): string {
+  return `${finding.mismatch.subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`
+}
+
+/** Where the reference has stopped at a cancel request, and the subject has ended well or not at all. */
+export function notCancelled(finding: Headlined): string | undefined {
+  const { mismatch, summary, reference, subject } = finding.mismatch
+  const isOn = mismatch === 'hang' || (mismatch === 'outcome' && !subject.startsWith('error '))
+  if (!isOn || !reference.startsWith('error interrupt')) return undefined
+  const step = stepOf(finding)
+  const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
+  const what = subject === '0 rows' ? summary : 'a cancel request does not stop a statement'
+  return `${what}${withDelivery(step && { ...step, delivery })}`
+}
