@@ -1,11 +1,6 @@
-import type { ExecutionObserver } from '../../execute/execute.js'
 import { DIAGNOSES } from '../../model/diagnoses.js'
-import { isOfRows } from '../../model/gravity.js'
-import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
-import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
-import { type Statement, statement } from '../../model/statement.js'
-import type { Limits } from '../../model/target.js'
-import type { Mismatch } from '../../model/verdict.js'
+import type { Evidence, History, StepRecord } from '../../model/history.js'
+import { statementsOf } from '../../model/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -14,22 +9,18 @@ import { type CaseDifference, differencesIn } from '../differences.js'
 import { type DifferenceKey, isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
+import {
+  besideOlderTransaction,
+  committingAtClose,
+  executedTwice,
+  type Hypothesis,
+  movedByOther,
+  snapshotAtBegin,
+  withoutEffect,
+} from './hypotheses.js'
 import { olderTransaction } from './older-transaction.js'
 import { changedParameters } from './parameters.js'
-import { nothingIn, serverFaultsIn, valuesOf } from './server-faults.js'
-
-/** A fault that the subject may have, and the plan with which the reference acts as if it had it. */
-export interface Hypothesis {
-  readonly diagnosis: string
-  readonly plan: Plan
-  /** Where another fault gives the same answer: a question to the subject, and whether its values show this one. */
-  readonly proof?: {
-    readonly question: Plan
-    readonly holds: (values: readonly (string | undefined)[]) => boolean
-  }
-  /** What happens on the reference beside the plan. */
-  readonly watch?: ExecutionObserver
-}
+import { serverFaultsIn, valuesOf } from './server-faults.js'
 
 /** Names a fault that looks different in every statement that shows it. Throws TargetLost and Interrupted. */
 export async function diagnosisOf(
@@ -53,38 +44,43 @@ export async function diagnosisOf(
 export async function imitatedFault(
   found: FoundMismatch,
   sides: Sides,
-  { settings, isExplained = () => false }: Pick<Investigation, 'settings' | 'isExplained'>,
+  { settings, isExplained }: Pick<Investigation, 'settings' | 'isExplained'>,
   isTried: (diagnosis: string) => boolean = () => true,
 ): Promise<string | undefined> {
-  const { reference, subject, profile } = sides
   const { evidence } = found.trial
   const faults = await serverFaultsIn(evidence.plan, sides, settings)
-  const older = olderTransaction(evidence, settings)
-  for (const { diagnosis, plan, proof, watch } of [
-    ...faults.map((one): Hypothesis => ({ ...one, plan: one.imitated(evidence.plan) })),
-    ...(older
-      ? [{ diagnosis: DIAGNOSES.olderTransaction, plan: evidence.plan, watch: older }]
-      : []),
+  const all: readonly Hypothesis[] = [
+    ...faults.map((one) => ({ ...one, plan: one.imitated(evidence.plan), isProven: true })),
+    ...besideOlderTransaction(evidence, settings),
     ...(await changedParameters(evidence.plan, { sides, settings }, isTried)),
     ...executedTwice(evidence.plan, settings),
     ...movedByOther(found, settings),
     ...committingAtClose(evidence),
     ...snapshotAtBegin(evidence.plan),
     ...withoutEffect(evidence, found.mismatch),
-  ]) {
-    if (!isTried(diagnosis)) continue
-    if (proof && !proof.holds(await valuesOf(proof.question, subject, settings))) continue
-    const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile, watch }
-    const history = await execute(plan, reference, side)
-    // A fault that its own question has shown needs no more proof, and its errors may name what goldeneye has qualified.
-    const isProven = faults.some((one) => one.diagnosis === diagnosis)
-    if (
-      isAsSubject(history, found, sides, isExplained) &&
-      (isProven || hasSameError(history, found))
-    )
-      return diagnosis
-  }
+  ]
+  for (const one of all.filter(({ diagnosis }) => isTried(diagnosis)))
+    if (await explains(one, found, { sides, settings, isExplained })) return one.diagnosis
   return undefined
+}
+
+export interface Imitation extends Pick<Investigation, 'settings' | 'isExplained'> {
+  readonly sides: Sides
+}
+
+/** Whether the reference answers as the subject did, once it acts as if it had a fault. */
+export async function explains(
+  { plan, proof, watch, isProven }: Omit<Hypothesis, 'diagnosis'>,
+  found: FoundMismatch,
+  { sides, settings, isExplained = () => false }: Imitation,
+): Promise<boolean> {
+  const { reference, subject, profile } = sides
+  if (proof && !proof.holds(await valuesOf(proof.question, subject, settings))) return false
+  const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile, watch }
+  const history = await execute(plan, reference, side)
+  return (
+    isAsSubject(history, found, sides, isExplained) && (isProven || hasSameError(history, found))
+  )
 }
 
 /**
@@ -138,143 +134,6 @@ function isInherited({ plan, subject }: Evidence): boolean {
   const [first] = statementsOf(plan)
   const isMade = first?.delivery === 'simple' && /^CREATE TEMP\w* TABLE [^;]*$/i.test(first.sql)
   return isMade && /already exists/.test(errorIn(subject.records[0]) ?? '')
-}
-
-/** DuckDB takes the snapshot at the first statement that reads a database. A server may send one of its own with BEGIN. */
-function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
-  const steps = plan.steps.map((step) => {
-    if (step.kind !== 'statement' || statementKind(step.statement.sql) !== 'BEGIN') return step
-    return { ...step, statement: statement(`${step.statement.sql}\n; FROM duckdb_tables()`) }
-  })
-  const isTried = plan.sessions.length > 1 && steps.some((step, at) => step !== plan.steps[at])
-  return isTried ? [{ diagnosis: DIAGNOSES.earlySnapshot, plan: { ...plan, steps } }] : []
-}
-
-function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {
-  return plan.steps
-    .flatMap(({ kind, session }, at) => {
-      if (kind !== 'close' || statusBefore(subject, at) !== 'T') return []
-      const steps = plan.steps.with(at, {
-        kind: 'statement',
-        session,
-        statement: statement('COMMIT'),
-      })
-      return { diagnosis: DIAGNOSES.commitsAtEnd, plan: { ...plan, steps } }
-    })
-    .slice(-TRIED_MAX)
-}
-
-/** Some servers report no transaction and have one. Outside of one, each statement has another number. */
-function beginProof(begin: string): Hypothesis['proof'] {
-  const number = ['a', 'SELECT txid_current()::VARCHAR'] as const
-  const question = planOfSessions([['a', begin], number, number])
-  return { question, holds: ([one, other]) => one !== other }
-}
-
-/** A server may execute a statement to describe its columns, and again for its rows. */
-function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[] {
-  const isMeant = ({ sql, delivery }: Statement) =>
-    delivery !== 'simple' && /^(?:INSERT|UPDATE|DELETE|MERGE)$/.test(statementKind(sql))
-  const at = plan.steps.findLastIndex((one) => one.kind === 'statement' && isMeant(one.statement))
-  const step = plan.steps[at]
-  if (step?.kind !== 'statement') return []
-  const { sql, delivery } = step.statement
-  const insert = `INSERT INTO t VALUES (1)${/\bRETURNING\b/i.test(sql) ? ' RETURNING i' : ''}`
-  const question = planOfStatements([
-    statement('CREATE TABLE t (i INTEGER)'),
-    statement(insert, { delivery }),
-    statement('SELECT count(*) FROM t'),
-  ])
-  const watch = sendingBefore(at, step, limits)
-  const proof: Hypothesis['proof'] = { question, holds: ([count]) => count === '2' }
-  return [{ diagnosis: DIAGNOSES.executedTwice, plan, watch, proof }]
-}
-
-function movedByOther({ trial, mismatch }: FoundMismatch, limits: Limits): readonly Hypothesis[] {
-  const { plan } = trial.evidence
-  const { stepIndex = 0 } = mismatch
-  const { session = '' } = plan.steps[stepIndex] ?? {}
-  const steps = plan.steps.slice(0, stepIndex).filter((one) => one.session !== session)
-  const moves = statementsOf({ ...plan, steps }).findLast(({ sql }) => MOVES.test(sql))
-  const watch = moves && sendingBefore(stepIndex, { session, statement: moves }, limits)
-  return watch ? [{ diagnosis: DIAGNOSES.searchPath, plan, watch }] : []
-}
-
-const MOVES = /^\s*(?:USE|SET\s+(?:search_path|schema))\b/i
-
-function sendingBefore(
-  stepIndex: number,
-  sent: { readonly session: string; readonly statement: Statement },
-  limits: Limits,
-): ExecutionObserver {
-  return {
-    before: async ({ records, sessions }) => {
-      if (records.length === stepIndex)
-        await sessions.get(sent.session)?.send(sent.statement, limits)
-    },
-  }
-}
-
-/** A smallest case has fewer. One that has more was not reduced to its end. */
-const TRIED_MAX = 5
-
-/** A smallest case has one row, so any fault in these would look as if the whole statement had no effect. */
-const OF_ROWS = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
-
-/** The last statement comes first. Before it comes a BEGIN after which the subject says itself that no transaction is open. */
-function withoutEffect(
-  { plan, subject }: Evidence,
-  { mismatch, stepIndex }: Mismatch,
-): readonly Hypothesis[] {
-  // A tag or the state of a transaction says nothing of what the statements before it have done.
-  if (!isOfRows(mismatch) && !['outcome', 'error-class', 'type'].includes(mismatch)) return []
-  const acting = plan.steps.slice(0, stepIndex).flatMap((step, at) => {
-    if (step.kind !== 'statement') return []
-    const { sql } = step.statement
-    const kind = statementKind(sql)
-    const isIdle = kind === 'BEGIN' && subject.records[at]?.status === 'I'
-    // An end state names the object that differs, which says more than that its statement has no effect.
-    const isTried = stepIndex === undefined ? isIdle : !OF_ROWS.test(kind)
-    // A stale plan gives the old type, too, although the ALTER has had its effect.
-    if (mismatch === 'type' && kind !== 'SET') return []
-    return isTried ? { at, session: step.session, sql, kind, isIdle } : []
-  })
-  return acting
-    .slice(-TRIED_MAX)
-    .reverse()
-    .filter(({ at }) => !opensTransaction(subject, at))
-    .sort((one, other) => Number(other.isIdle) - Number(one.isIdle))
-    .flatMap(({ at, session, sql, kind, isIdle }) => {
-      const isSecond = acting.some(
-        (one) => one.at < at && one.sql === sql && one.session === session,
-      )
-      const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
-      const diagnosis = `${isSecond ? 'a second' : 'an earlier'} ${name} has no effect`
-      const proof = isIdle ? beginProof(sql) : undefined
-      const alone = { diagnosis, plan: without(plan, [at]), proof }
-      // A case that was not reduced may have many such statements, none of which has an effect.
-      const all = acting.flatMap((one) =>
-        one.kind === kind && one.isIdle === isIdle ? one.at : [],
-      )
-      if (all.length === 1 || all.at(-1) !== at) return alone
-      const none = {
-        diagnosis: `an earlier ${name} has no effect`,
-        plan: without(plan, all),
-        proof,
-      }
-      return [alone, none]
-    })
-}
-
-function without(plan: Plan, indices: readonly number[]): Plan {
-  const gone = new Set(indices)
-  const steps = plan.steps.map((step, at) => (gone.has(at) ? nothingIn(step.session) : step))
-  return { ...plan, steps }
-}
-
-/** Whether the subject reports an open transaction after this step and none before. Then the BEGIN has had an effect. */
-function opensTransaction(subject: History, at: number): boolean {
-  return subject.records[at]?.status === 'T' && statusBefore(subject, at) === 'I'
 }
 
 /** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports, or has a known cause. */

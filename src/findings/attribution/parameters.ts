@@ -2,7 +2,7 @@ import { DIAGNOSES } from '../../model/diagnoses.js'
 import { type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
 import { type Parameter, type Statement, statement } from '../../model/statement.js'
 import type { Sides, TrialSettings } from '../../trial/trial.js'
-import type { Hypothesis } from './diagnosis.js'
+import type { Hypothesis } from './hypotheses.js'
 import { valuesOf } from './server-faults.js'
 
 interface Place {
