@@ -282,14 +282,15 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
  * times it leaves to one library.
  */
 function unreadOf(plan: Plan, { shows, fault }: DifferenceKey): Look {
-  if (!/became (?:no value|an empty text)$/.test(shows) && fault !== RAW_BYTES) return undefined
+  const ofMoment = OF_MOMENT.test(shows) && 'unreadable dates and times'
+  if (!/became (?:no value|an empty text)$/.test(shows) && fault !== RAW_BYTES) return ofMoment
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
   if (isAsked || fault?.startsWith('bytes ')) return 'unreadable in binary'
-  if (deliveryOf(plan) === 'copy') return 'unreadable in COPY'
-  return OF_MOMENT.test(shows) && 'unreadable dates and times'
+  return deliveryOf(plan) === 'copy' ? 'unreadable in COPY' : ofMoment
 }
 
-const OF_MOMENT = /^(?:DATE|TIME)[\w ]*(?<! in [A-Z]+): a value became no value$/
+const OF_MOMENT =
+  /^(?:DATE|TIME)[\w ]*(?<! in [A-Z]+): (?:a value became no value|misread by clients)$/
 
 const AS_BYTES = /not UTF-8$|described as text and come as binary$/
 

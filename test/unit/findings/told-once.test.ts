@@ -303,10 +303,13 @@ test('an error is not blamed on the delivery in which the endpoint also goes on 
 })
 
 test('dates and times that cannot be read are one cause, whatever their texts', async () => {
-  const text = `SELECT DATE '2000-01-01';\nSELECT TIME '12:00:00';\nSELECT true;`
+  const text = `SELECT DATE '2000-01-01';\nSELECT TIME '12:00:00';\nSELECT TIMESTAMP '2000-01-01';\nSELECT true;`
   const lie = together(
     wrongCells('DATE', () => 'not DATE: 1.1.2000'),
     wrongCells('TIME', () => 'not TIME: 12:00'),
+    wrongCells('TIMESTAMP', (cell) =>
+      textReader(parseDuckType('TIMESTAMP'))(cell.replace(' ', 'T')),
+    ),
     wrongCells('BOOLEAN', () => 'not BOOLEAN: yes'),
   )
   expect((await lookedInto(text, lie)).causes).toBe(2)
