@@ -66,6 +66,7 @@ export function findingEvents(
         attribution: attribution.sentence,
         blame: attribution.blame,
         diagnosis: attribution.diagnosis,
+        rewritten: attribution.rewritten,
         votes: attribution.votes.map(({ voter, says, detail }) => ({ voter, says, detail })),
       }),
     },

@@ -299,6 +299,8 @@ const findingClosed = z.object({
   blame: z.string().optional(),
   /** What the subject does wrong, where a run has shown it: `an earlier SET has no effect`. */
   diagnosis: z.string().optional(),
+  /** The text that the subject's DuckDB gets in place of the statement, where that explains its answer. */
+  rewritten: z.string().optional(),
   /** Whether the smallest case, run again in other ways, agrees with the reference's first answer. */
   votes: listOf(voteSchema).default([]),
 })

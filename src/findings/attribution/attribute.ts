@@ -7,9 +7,11 @@ import { isCutShort, unlessCutShort } from '../../trial/cut-short.js'
 import { execute, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from '../investigate/investigate.js'
+import { isUnanswered } from '../unanswered.js'
 import { diagnosisOf } from './diagnosis.js'
 import { inSubquery, onSingleNodes, otherDeliveries, type PlanVariant } from './plan-variants.js'
 import type { ReferenceVariant } from './reference-stability.js'
+import { rewrittenText } from './rewritten.js'
 import { type Attribution, type AttributionRun, decide, rightAsText, UNSENT } from './votes.js'
 
 const VOTING_MS_MAX = 30_000
@@ -50,12 +52,13 @@ export async function attribute(
   if (mismatch !== 'value' && mismatch !== 'type' && rightAsText(votes))
     return { ...decided, diagnosis: UNSENT }
   if (accused.isFlaky) return decided
-  return {
-    ...decided,
-    diagnosis: await unlessCutShort(() =>
-      diagnosisOf(accused, sides, voting.settings, voting.isExplained),
-    ),
-  }
+  const { settings, isExplained } = voting
+  const diagnosis = await unlessCutShort(() => diagnosisOf(accused, sides, settings, isExplained))
+  // A statement that is not answered is not sent in further forms.
+  if (diagnosis || decided.blame !== 'genuine' || isUnanswered(accused.mismatch))
+    return { ...decided, diagnosis }
+  const imitation = { sides, settings, isExplained }
+  return { ...decided, rewritten: await unlessCutShort(() => rewrittenText(accused, imitation)) }
 }
 
 interface Ballot extends Pick<AttributionRun, 'voter' | 'about'> {

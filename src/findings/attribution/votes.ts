@@ -30,6 +30,8 @@ export interface Attribution {
   readonly votes: readonly AttributionRun[]
   /** What the subject does wrong, where a run has shown more than that the answers differ: `an earlier SET has no effect`. */
   readonly diagnosis?: string
+  /** The text that the subject's DuckDB gets in place of the statement, where that explains its answer. */
+  readonly rewritten?: string
 }
 
 export const UNSENT = 'the result cannot be sent'

@@ -43,6 +43,7 @@ export interface Headlined {
   readonly seenAt?: readonly string[]
   readonly write?: EventOf<'finding-closed'>['write']
   readonly diagnosis?: string
+  readonly rewritten?: string
   readonly status?: string
   readonly observed?: string
   readonly reduced?: { readonly minimal: boolean }
@@ -70,7 +71,17 @@ export function headlineOf(asLogged: Headlined): string {
   ]
     .filter(Boolean)
     .join(': ')
-  return clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX) + reachOf(finding, said)
+  return (
+    clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX) +
+    rewriteOf(finding) +
+    reachOf(finding, said)
+  )
+}
+
+/** It stands behind the sentence, so that a long error does not cut it off. */
+function rewriteOf({ rewritten }: Headlined): string {
+  const text = rewritten && clip(oneLine(withPlainNames(rewritten)), HEADLINE_LENGTH_MAX / 2)
+  return text ? `; the server rewrites the statement to ${text}` : ''
 }
 
 /** Other settings than that of the smallest case may have their effect. */

@@ -41,6 +41,7 @@ export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
       deliveries: record.findings.map((one) => statementsOf(one.case.plan).at(-1)?.delivery),
       causes: new Set(record.causes).size,
       diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
+      rewritten: record.findings.map(({ attribution }) => attribution?.rewritten),
       seen: record.unfollowed,
       doubts: record.doubts,
       explained: record.explained,

@@ -754,3 +754,10 @@ test('a diagnosis claims no more than its question has shown, and no placeholder
     'sessions have no connection of their own: an error comes at ROLLBACK: no goldeneye_…',
   )
 })
+
+test('the text that the server has made of a statement stands behind a long error', () => {
+  const mismatch = { mismatch: 'outcome', subject: `error parser: ${'no '.repeat(100)}` }
+  expect(headline(mismatch, { text: 'DETACH a' }, { rewritten: 'DETACH AS ${db:a}' })).toMatch(
+    /^an error comes at DETACH a: no .*…; the server rewrites the statement to DETACH AS a$/,
+  )
+})

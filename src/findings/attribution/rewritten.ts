@@ -1,0 +1,63 @@
+import type { Plan, Step } from '../../model/plan.js'
+import { statement } from '../../model/statement.js'
+import { placeholdersIn } from '../../sql/placeholders.js'
+import { splitStatements } from '../../sql/split.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { isAbsent } from '../../targets/absent.js'
+import type { FoundMismatch } from '../identity/signature.js'
+import { explains, type Imitation } from './diagnosis.js'
+import { valuesOf } from './server-faults.js'
+
+/**
+ * The text that the subject's DuckDB has got in place of the statement with the mismatch, if the reference answers that text as the
+ * subject did. Many servers parse each statement and print it again. That joins no findings, because each wrong translation has to be
+ * mended, or accepted, by itself. Throws TargetLost and Interrupted.
+ */
+export async function rewrittenText(
+  found: FoundMismatch,
+  imitation: Imitation,
+): Promise<string | undefined> {
+  const { plan, concurrent } = found.trial.evidence
+  const { stepIndex = -1 } = found.mismatch
+  const step = plan.steps[stepIndex]
+  if (step?.kind !== 'statement' || concurrent || isAbsent(imitation.sides.reference.facts))
+    return undefined
+  const { sql } = step.statement
+  const upToIt = (last: Step): Plan => ({
+    ...plan,
+    steps: [...plan.steps.slice(0, stepIndex), last],
+  })
+  const echo = () => echoed(sql, (one) => upToIt({ ...step, statement: statement(one) }), imitation)
+  const text = quotedInError(found) ?? (statementKind(sql) === 'SELECT' ? await echo() : undefined)
+  if (text === undefined || !mayStandFor(sql, text)) return undefined
+  const imitated = upToIt({ ...step, statement: { ...step.statement, sql: text } })
+  return (await explains({ plan: imitated }, found, imitation)) ? text : undefined
+}
+
+/** DuckDB quotes the line of an error. It shortens a long one with three dots. */
+function quotedInError({ trial, mismatch }: FoundMismatch): string | undefined {
+  const answer = trial.evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
+  const [, line] = (answer?.kind === 'error' && /^LINE 1: (.*)$/m.exec(answer.message)) || []
+  return line?.startsWith('...') || line?.endsWith('...') ? undefined : line
+}
+
+/** DuckDB does not execute a CTE that nothing reads, so the query may be one that fails. */
+async function echoed(
+  query: string,
+  planOf: (sql: string) => Plan,
+  { sides, settings }: Imitation,
+): Promise<string | undefined> {
+  const echo = `SELECT current_query() FROM (WITH unread AS (${query}) SELECT 0) AS echo`
+  const values = await valuesOf(planOf(echo), sides.subject, settings)
+  return /\bWITH "?unread"? AS \((.*)\)\s*SELECT 0\)/is.exec(values.at(-1) ?? '')?.[1]
+}
+
+/** The text comes from the subject, and the reference executes it. So it must be a statement like ours, and name no secret. */
+function mayStandFor(sql: string, text: string): boolean {
+  return (
+    text !== sql &&
+    splitStatements(text).length === 1 &&
+    statementKind(text) === statementKind(sql) &&
+    placeholdersIn(text).every(({ kind }) => kind !== 'secret')
+  )
+}

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest'
+import type { Outcome } from '../../../src/model/outcome.js'
+import { type Lie, mistakenTarget, wrongCells } from '../campaign/lying-target.js'
+import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { lookingOn } from './looked-into.js'
+
+const two = twoDuckDBs('rewritten')
+const lookedInto = lookingOn(two)
+const HONEST: Lie = () => undefined
+
+const rewriting = (from: RegExp, to: string) =>
+  mistakenTarget(two.honest, (sql) => sql.replace(from, to))
+
+test('the text that the server has made of a query is asked for', async () => {
+  const text = 'SELECT i FROM (VALUES (NULL), (0)) x(i) ORDER BY i DESC;'
+  const { cases, rewritten } = await lookedInto(text, HONEST, rewriting(/DESC/, '$& NULLS FIRST'))
+  expect(rewritten).toEqual([`${cases[0]} NULLS FIRST`])
+})
+
+test("the text that the server has made of a write is read from DuckDB's error, and joins no findings", async () => {
+  const text = `
+CREATE TABLE t (c INTEGER);
+UPDATE t SET c = DEFAULT;
+DELETE FROM t WHERE true;`
+  const { rewritten, causes } = await lookedInto(text, HONEST, rewriting(/DEFAULT|true/, '"$&"'))
+  expect(rewritten).toEqual([
+    expect.stringMatching(/^UPDATE .*t"? SET c = "DEFAULT"$/),
+    expect.stringMatching(/^DELETE FROM .*t"? WHERE "true"$/),
+  ])
+  expect(causes).toBe(2)
+})
+
+test('a rewrite that changes no answer is not blamed for a wrong value', async () => {
+  const lie = wrongCells('DOUBLE', () => '7')
+  const { rewritten } = await lookedInto('SELECT pi();', lie, rewriting(/pi\(/, 'PI('))
+  expect(rewritten).toEqual([undefined])
+})
+
+test.each([
+  ['SELECT nothing', ['SELECT nothing']],
+  ['SELECT nothing; SELECT 0', [undefined]],
+  ['CREATE TABLE u AS SELECT nothing', [undefined]],
+  ["SELECT nothing, '${secret:key}'", [undefined]],
+])('the reference gets no other kind of text from the subject: %s', async (line, expected) => {
+  const message = `Binder Error: Referenced column "nothing" was not found because the FROM clause is missing\n\nLINE 1: ${line}`
+  const failure: Outcome = { kind: 'error', errorClass: 'binder', message }
+  const { rewritten } = await lookedInto('SELECT pi();', (sql) =>
+    sql.includes('pi(') ? failure : undefined,
+  )
+  expect(rewritten).toEqual(expected)
+})
