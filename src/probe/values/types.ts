@@ -34,7 +34,7 @@ const SCALARS: readonly ProbedType[] = [
   ...[decimal(38, 0), decimal(38, 10), decimal(38, 38)].map((one) => scalar(one, '0')),
   scalar('FLOAT', '1.5'),
   scalar('DOUBLE', '1.5'),
-  scalar('VARCHAR', 'duck', 'a\0b', '\u{feff}', '[1, 2]'),
+  scalar('VARCHAR', 'duck', '', 'a\0b', '\u{feff}', '[1, 2]'),
   scalar('BLOB', '\\x00\\xFFab'),
   scalar('BIT', '10101'),
   scalar('UUID', '01234567-89ab-cdef-0123-456789abcdef'),
