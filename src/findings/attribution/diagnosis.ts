@@ -172,7 +172,13 @@ function isAsSubject(
   const isAlike = all.every(
     (one) => (isAsError || isOther(one.key)) && (isOfReporting(one.key) || isExplained(one)),
   )
-  return isAlike && (isAsError || blockedAt === undefined) && verdict.kind !== 'inconclusive'
+  // A write that fails on both sides hides nothing, even if its error has no SQLSTATE.
+  const haveFailed = blockedAt === stepIndex && [answer, own].every((one) => errorIn(one))
+  return (
+    isAlike &&
+    (isAsError || haveFailed || blockedAt === undefined) &&
+    verdict.kind !== 'inconclusive'
+  )
 }
 
 /** Two errors of one class may say the opposite: that there is no transaction, and that it is aborted. */

@@ -30,6 +30,14 @@ DELETE FROM t WHERE true;`
   expect(causes).toBe(2)
 })
 
+test('a rewritten write is named where errors have no SQLSTATE', async () => {
+  const text = 'CREATE TABLE t (c INTEGER);\nUPDATE t SET c = DEFAULT;'
+  const lie: Lie = (_sql, one) =>
+    one.kind === 'error' ? { ...one, lacksSqlstate: true } : undefined
+  const { rewritten } = await lookedInto(text, lie, rewriting(/DEFAULT/, '"$&"'))
+  expect(rewritten).toEqual(['UPDATE t SET c = "DEFAULT"'])
+})
+
 test('a rewrite that changes no answer is not blamed for a wrong value', async () => {
   const lie = wrongCells('DOUBLE', () => '7')
   const { rewritten } = await lookedInto('SELECT pi();', lie, rewriting(/pi\(/, 'PI('))
