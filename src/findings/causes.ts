@@ -313,7 +313,7 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
     // Where the statement does not matter, what it has in common with an earlier one does not either.
     family: (!isOfAnyStatement(key) || isFleeting(finding)) && family,
     // A server has separate code for each delivery of a type, so each may have its own fault.
-    sent: isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
+    sent: type && isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
     computed: finding.reduction?.minimal === true && computedOf(key, needs),
     faults: [
       ...faultsOf(plan, key, finding.attribution?.diagnosis),

@@ -1,4 +1,5 @@
 import type { LostConnection } from '../execute/execute.js'
+import { GOES_ON } from '../model/diagnoses.js'
 import type { CaseId } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { wayText } from '../model/value-format.js'
@@ -395,7 +396,7 @@ export class Findings {
     return cause
   }
 
-  /** If rows are wrong because a write failed with a known error, the cause of that error. */
+  /** If rows are wrong because a step failed with a known error, or the subject went on after its error, the cause of that. */
   private failedBefore({ trial, write }: Finding): string | undefined {
     if (!write) return undefined
     const comparing = this.options.oracles.filter((one) => !one.judgesSubjectAlone)
@@ -403,8 +404,7 @@ export class Findings {
     const failed = all.find(
       (one) =>
         one.mismatch.stepIndex === write.stepIndex &&
-        one.key.kind === 'outcome' &&
-        errorOf(one.key),
+        ((one.key.kind === 'outcome' && errorOf(one.key)) || one.key.fault === GOES_ON),
     )
     return failed && this.causes.explaining(failed)
   }

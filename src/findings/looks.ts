@@ -1,5 +1,5 @@
 import { CLOSES_ALL } from '../judge/outage.js'
-import { causeOf, DIAGNOSES, RAW_BYTES } from '../model/diagnoses.js'
+import { causeOf, DIAGNOSES, FINITE, RAW_BYTES } from '../model/diagnoses.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
@@ -112,11 +112,11 @@ export function missedConflictOf({ shows, change = '' }: DifferenceKey): Look {
   return /conflict/i.test(change) && 'missed: a write conflict'
 }
 
-/** The type of the wrong value, without the lists around it. */
-export function wrongTypeOf({ kind, shows, types }: DifferenceKey): Look {
+/** The type of the wrong value, without the lists around it. Infinity has code of its own in all types. */
+export function wrongTypeOf({ kind, shows, types, fault }: DifferenceKey): Look {
   const [type] =
     /MAP|STRUCT|^\w+(?!.* in (?:MAP|STRUCT))/.exec(types.length === 1 ? types.join() : shows) ?? []
-  return kind === 'value' && `wrong type: ${type}`
+  return kind === 'value' && fault !== FINITE && `wrong type: ${type}`
 }
 
 /**
@@ -240,7 +240,7 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   'stale-read': asShown,
   // Types share the code that drops a fraction or forgets infinity.
   value: ({ shows, fault = '' }) => {
-    if (OF_ELEMENTS.includes(fault)) return fault
+    if ([...OF_ELEMENTS, FINITE].includes(fault)) return fault
     // The UBIGINT 2^63 wraps to -2^63, which looks like a wrong sign.
     const how = shows.replace(/^U\w*INT\w*\b.*: sign$/, 'wrapped').replace(/^.*: /, '')
     return !VAGUE.test(how) && how
@@ -272,7 +272,10 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
   // Where it takes a type for another one, and not for text, it both describes and writes the values as that one.
   const name = types.join().replace(/\(.*\)/s, '')
   const type = `type: ${deliveryOf(plan)} ${name.replace(/\[.*/, '[]')}`
-  const isMistaken = kind === 'type' ? !/ oid (?:25|1043)$/.test(shows) : shows.endsWith('no value')
+  const isMistaken =
+    kind === 'type'
+      ? !/ oid (?:25|1043)$/.test(shows)
+      : shows.endsWith('no value') && fault !== FINITE
   const manner = mannerOf(key)
   return [unread || (manner && `${manner}, alone`), (isMistaken || raw) && type, raw]
 }

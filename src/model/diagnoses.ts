@@ -55,6 +55,7 @@ export function staleCause(diagnosis: string | undefined): string | undefined {
 /** Values of `fault` in a sighting that have words of their own. */
 export const RAW_BYTES = 'raw bytes as text'
 export const UNQUOTED = 'elements without quotes'
+export const FINITE = 'infinity became a moment'
 export const GOES_ON = 'answers after an error'
 
 /** Stands in what was observed of a statement after which the endpoint never answered again. */

@@ -164,6 +164,12 @@ export function pgTypeOf(oid: number): OidType | undefined {
   return BY_OID.get(oid)
 }
 
+/** PostgreSQL's own name: `varchar[]`, where the kind is `text`. */
+export function nameOfOid(oid: number): string | undefined {
+  const [name, , own] = PG_TYPES.find(([, , ...oids]) => oid > 0 && oids.includes(oid)) ?? []
+  return name && `${name}${own === oid ? '' : '[]'}`
+}
+
 const WITH_ANY_LETTERS: ReadonlySet<PgKind> = new Set(['text', 'json', 'jsonb'])
 
 /** Whether the text of all values of this type has only ASCII characters. False for types that are not known here. */

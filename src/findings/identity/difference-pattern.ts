@@ -1,6 +1,6 @@
 import { isOutage } from '../../judge/outage.js'
 import { differingCells } from '../../judge/rows/differing-cells.js'
-import { ABOUT_SQLSTATES, GOES_ON, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
+import { ABOUT_SQLSTATES, FINITE, GOES_ON, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
 import type { Evidence } from '../../model/history.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
@@ -206,6 +206,8 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   // Nested values as JSON or as DuckDB prints them, whatever is inside.
   if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return 'JSON'
   const shape = text?.replaceAll(NUMBER, 'n')
+  // The number that DuckDB stores for infinity is a year that only some types can hold. In the others it cannot be read.
+  if (/^-?infinity$/.test(reference ?? '') && /n:n|^\+?n+$/.test(shape ?? '')) return FINITE
   // A bare number is the wrong text of many types, each for a reason of its own.
   return shape === 'n' ? undefined : shape
 }

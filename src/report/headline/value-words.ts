@@ -1,7 +1,7 @@
 import { clip } from '../../model/clip.js'
-import { RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
+import { FINITE, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
 import { isOfOneValue } from '../../sql/one-value.js'
-import { pgTypeOf } from '../../types/sql-types.js'
+import { nameOfOid } from '../../types/sql-types.js'
 import { isUnreadable } from '../../values/compare/value-difference.js'
 import type { Headlined } from './headline.js'
 import { inItsFormat, listed, NESTED, TYPES_LENGTH_MAX, typesIn } from './reach.js'
@@ -39,14 +39,8 @@ interface WrongValue {
   readonly how: string
 }
 
-const FINITE = 'infinity became a moment'
-
-/** The number that DuckDB stores for infinity is a year that only some types can hold. In the others it cannot be read. */
 function becameFinite({ sighting }: Headlined): boolean {
-  const { shows = '', fault = '' } = sighting ?? {}
-  return (
-    shows.endsWith(FINITE) || (shows.includes(': infinity became ') && /n:n|^\+?n+$/.test(fault))
-  )
+  return sighting?.fault === FINITE || sighting?.shows.endsWith(FINITE) === true
 }
 
 /** The type of the finding, and the others that are wrong in the same way. */
@@ -123,7 +117,7 @@ const ONLY_IN_DUCKDB = /^(?:MAP|UNION)\(|\[\d+\]/
 function describedAs(finding: Headlined): string | undefined {
   const { sighting, shows = [] } = finding
   // No OID is wrong for a type that only DuckDB has, so no difference of types names this one.
-  const own = pgNameOf(`oid ${stepOf(finding)?.oid}`)
+  const own = nameOfOid(stepOf(finding)?.oid ?? 0)
   if (sighting?.fault === 'JSON' && /^jsonb?$/.test(own ?? '')) return own
   const type = `${sighting?.types.join()} became `
   return pgNameOf(shows.find((one) => one.startsWith(`${type}oid `))?.slice(type.length))
@@ -146,6 +140,5 @@ function wrongCellsOf({ mismatch: { summary }, reduced }: Headlined): string {
 
 /** PostgreSQL's name for the type in `oid 25`, or in `oid 25 modifier 0` from a server that sends no modifiers. */
 export function pgNameOf(said = ''): string | undefined {
-  const type = pgTypeOf(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
-  return type && `${type.kind}${type.isArray ? '[]' : ''}`
+  return nameOfOid(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
 }

@@ -3,6 +3,7 @@ import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { wire } from '../../../oracles/wire/wire.js'
+import type { Statement } from '../../../src/model/statement.js'
 import type { Session, Target } from '../../../src/model/target.js'
 import { parseDuckType } from '../../../src/types/duck-type.js'
 import { textReader } from '../../../src/values/postgres/from-pg-text.js'
@@ -307,10 +308,52 @@ test('dates and times that cannot be read are one cause, whatever their texts', 
   const lie = together(
     wrongCells('DATE', () => 'not DATE: 1.1.2000'),
     wrongCells('TIME', () => 'not TIME: 12:00'),
-    wrongCells('TIMESTAMP', (cell) =>
-      textReader(parseDuckType('TIMESTAMP'))(cell.replace(' ', 'T')),
+    wrongCells(
+      'TIMESTAMP',
+      (cell) => textReader(parseDuckType('TIMESTAMP'))(cell.replace(' ', 'T')) ?? null,
     ),
     wrongCells('BOOLEAN', () => 'not BOOLEAN: yes'),
   )
   expect((await lookedInto(text, lie)).causes).toBe(2)
+})
+
+test('infinity that becomes a year is not explained by the spelling of all years', async () => {
+  const text = `SELECT DATE '2000-01-01';\nSELECT DATE 'infinity';`
+  const year = (cell: string) => (cell === 'infinity' ? '5881580-07-11' : cell)
+  const lie = wrongCells('DATE', (cell) => `not DATE: ${year(cell)}T00:00:00Z`)
+  expect((await lookedInto(text, lie)).causes).toBe(2)
+})
+
+test('a write that is repeated because the endpoint goes on after an error has that cause', async () => {
+  const text = `
+-- @delivery extended
+INSERT INTO none VALUES (0);
+CREATE TABLE t (c INTEGER);
+INSERT INTO t VALUES (1);
+-- @delivery extended
+SELECT 0 FROM nowhere;
+SELECT c FROM t;`
+  const what = "a message of type '2' has no place here"
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    let last: Statement | undefined
+    const send: Session['send'] = async (sent, limits) => {
+      const answer = await session.send(sent, limits)
+      if (answer.outcomes[0]?.kind === 'done') last = sent
+      if (sent.delivery === 'simple' || answer.outcomes[0]?.kind !== 'error') return answer
+      if (last) await session.send(last, limits)
+      return { ...answer, outcomes: [...answer.outcomes, { kind: 'violation', what, hex: '32' }] }
+    }
+    return { send, cancel: () => session.cancel(), close: () => session.close() }
+  }
+  const { cases, causes } = await lookedInto(
+    text,
+    HONEST,
+    {
+      ...lyingTarget(two.honest, HONEST),
+      open,
+    },
+    [differential, state],
+  )
+  expect([cases.length, causes]).toEqual([2, 1])
 })
