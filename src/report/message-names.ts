@@ -28,3 +28,17 @@ export function withMessageNames(text: string): string {
     (whole, type: string) => (NAMES[type] ? `the message ${NAMES[type]}` : whole),
   )
 }
+
+/** The messages of a client, by the letters of a `-- @delivery` line. */
+const OF_CLIENT: Readonly<Record<string, string>> = {
+  P: 'Parse',
+  B: 'Bind',
+  D: 'Describe',
+  E: 'Execute',
+  S: 'Sync',
+  H: 'Flush',
+}
+
+export function clientMessages(letters: string): string {
+  return [...letters].map((letter) => OF_CLIENT[letter] ?? letter).join(', ')
+}

@@ -61,9 +61,8 @@ export function headlineOf(asLogged: Headlined): string {
   const sentence =
     rowsLeft(finding) ?? notCancelled(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
-  const driver = mismatch.stepIndex !== undefined && stepOf(finding)?.driver
   const said = [
-    driver && `${driver} is affected`,
+    driverOf(finding),
     finding.status === 'flaky' && 'at times',
     snapshot ? `with concurrent writers, from snapshot ${snapshot} on` : sessionsOf(finding),
     diagnosisOf(finding),
@@ -76,6 +75,13 @@ export function headlineOf(asLogged: Headlined): string {
     rewriteOf(finding) +
     reachOf(finding, said)
   )
+}
+
+/** A driver chooses its messages by the statement, for example by its parameters. The reduction keeps the messages and changes the statement. */
+function driverOf(finding: Headlined): string | undefined {
+  const { driver, delivery } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
+  const where = delivery?.includes('messages=') ? ' wherever it sends these messages' : ''
+  return driver && `${driver} is affected${where}`
 }
 
 /** It stands behind the sentence, so that a long error does not cut it off. */

@@ -3,6 +3,7 @@ import { wordTable } from '../../model/word-table.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { EventStep } from '../events.js'
+import { clientMessages } from '../message-names.js'
 import { withVisibleStrings } from '../visible.js'
 import type { Headlined } from './headline.js'
 
@@ -38,7 +39,10 @@ export function withDelivery(step: EventStep | undefined): string {
   const [kind = 'simple', ...options] = step?.delivery?.split(' ') ?? []
   const inWords = (option: string) =>
     DELIVERY_WORDS[option] ??
-    option.replace(/^fetch=/, 'a row limit of ').replace(/^cancel=.*/, 'a cancel request')
+    option
+      .replace(/^fetch=/, 'a row limit of ')
+      .replace(/^cancel=.*/, 'a cancel request')
+      .replace(/^messages=(.*)/, (_, letters) => `the messages ${clientMessages(letters)}`)
   const all = [...options.map(inWords), ...(step?.hasNull ? ['a NULL parameter'] : [])]
   return `${DELIVERY_WORDS[kind] ?? ''}${all.length > 0 ? ` with ${all.join(' and ')}` : ''}`
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   DIAGNOSES,
+  FINITE,
   GOES_ON,
   LOST_SINCE,
   RAW_BYTES,
@@ -422,7 +423,7 @@ test.each([
   ['prepared params=binary', ' as a prepared statement with binary parameters'],
   ['pipeline sync=each', ' in a pipeline with a Sync after each statement'],
   ['simple cancel=50', ' with a cancel request'],
-  ['extended messages=PBE', ' in the extended protocol with messages=PBE'],
+  ['extended messages=PBE', ' in the extended protocol with the messages Parse, Bind, Execute'],
 ])('the delivery %s is said in words', (delivery, words) => {
   expect(headline({ mismatch: 'hang' }, { text: 'SELECT 1', delivery })).toBe(
     `no answer comes at SELECT 1${words}`,
@@ -568,7 +569,7 @@ const ofValue = (type: string, more: object) => ({
 test('infinity that becomes a year which cannot be read is a wrong value, in all its types', () => {
   const summary = '(infinity) became (not TIMESTAMP_MS: 292278994-08-17 07:12:55.807)'
   const shown = 'TIMESTAMP_MS: infinity became no value'
-  const sighting = ofValue('TIMESTAMP_MS', { shows: shown, fault: 'nnn n:n:n' })
+  const sighting = ofValue('TIMESTAMP_MS', { shows: shown, fault: FINITE })
   const shows = ['DATE: infinity became a moment', 'TIME: a value became no value']
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
     'a wrong value of type TIMESTAMP_MS, DATE (infinity became a moment): infinity is sent as 292278994-08-17 07:12:55.807',
@@ -667,7 +668,7 @@ test.each([
 test('the type of a server that sends no modifiers has its name', () => {
   const sighting = { skeleton: '', types: [], shows: 'UUID became oid 1043 modifier 0' }
   expect(headline({ mismatch: 'type' }, {}, { sighting })).toBe(
-    'columns of type UUID are described as text',
+    'columns of type UUID are described as varchar',
   )
 })
 
@@ -759,5 +760,12 @@ test('the text that the server has made of a statement stands behind a long erro
   const mismatch = { mismatch: 'outcome', subject: `error parser: ${'no '.repeat(100)}` }
   expect(headline(mismatch, { text: 'DETACH a' }, { rewritten: 'DETACH AS ${db:a}' })).toMatch(
     /^an error comes at DETACH a: no .*…; the server rewrites the statement to DETACH AS a$/,
+  )
+})
+
+test('a driver is not said to send its messages for the smallest statement', () => {
+  const step = { driver: 'pgx 5', text: 'SELECT 1', delivery: 'extended messages=PHBE' }
+  expect(headline({ mismatch: 'hang' }, step)).toBe(
+    'pgx 5 is affected wherever it sends these messages: no answer comes at SELECT 1 in the extended protocol with the messages Parse, Flush, Bind, Execute',
   )
 })
