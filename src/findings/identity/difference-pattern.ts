@@ -5,9 +5,9 @@ import type { Evidence } from '../../model/history.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
-import { type DuckType, parseDuckType, typeKey } from '../../types/duck-type.js'
+import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
-import { structText } from '../../values/canonical.js'
+import { listText, structText } from '../../values/canonical.js'
 import {
   CANONICAL_FOLD,
   type CanonicalValueFold,
@@ -227,20 +227,24 @@ function mannerOfElements({ reference, subject }: DifferingCell): string | undef
   return found && OF_ELEMENTS.includes(found.how) ? found.how : undefined
 }
 
-/** Whether a list came as its elements between braces, although some need quotes. Clients then lose, split or change these. */
+/** Whether a list came as its bare elements, although some need quotes. Clients then lose, split or change these. */
 function isUnquoted({ reference, subject }: DifferingCell, type: DuckType): boolean {
-  if (type.id !== 'LIST' || reference === null || subject === null) return false
+  if ((type.id !== 'LIST' && type.id !== 'ARRAY') || reference === null || subject === null)
+    return false
   // Such a list is compared by its text.
   if (isTextual(type)) return reference.replace(/^\?"\[(.*)\]"$/s, '?"{$1}"') === subject
-  const text = typeKey(type.child) === 'VARCHAR' && foldCanonical(reference, type, WITHOUT_QUOTES)
-  return !!text && (text === unreadable(subject, type) || textReader(type)(text) === subject)
+  const texts = /^VARCHAR\[/.test(type.name)
+    ? WITHOUT_QUOTES.map((fold) => foldCanonical(reference, type, fold))
+    : []
+  return texts.some(
+    (text) => text && (text === unreadable(subject, type) || textReader(type)(text) === subject),
+  )
 }
 
-const WITHOUT_QUOTES: CanonicalValueFold = {
-  ...CANONICAL_FOLD,
-  element: (cell) => cell ?? 'NULL',
-  list: (elements) => `{${elements.join()}}`,
-}
+/** In PostgreSQL's braces, and in DuckDB's brackets. */
+const WITHOUT_QUOTES = [(all: readonly string[]) => `{${all.join()}}`, listText].map(
+  (list): CanonicalValueFold => ({ ...CANONICAL_FOLD, element: (cell) => cell ?? 'NULL', list }),
+)
 
 function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly number[] {
   const nameAt = (at: number): string | undefined => {

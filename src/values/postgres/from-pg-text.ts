@@ -103,10 +103,10 @@ function readInside(text: string, type: DuckType): string | undefined {
   return type.id === 'SCALAR' && type.name === 'BLOB' ? readDuckBlob(text) : textReader(type)(text)
 }
 
-/** `[1, NULL]`, `{'a': 1, 'b': x}`, `{k=v}` for a map. DuckDB quotes ambiguous scalars. */
+/** `[1, NULL]`, `{'a': 1, 'b': x}`, `{k=v}` for a map. DuckDB quotes ambiguous scalars, but not in an ARRAY: `[, ]` has two empty strings. */
 const DUCKDB: NestedSyntax = {
   null: /NULL(?=[,\])}=]|$)/y,
-  bare: bareUpTo(/[,[\](){}:='"]/),
+  bare: new RegExp(`${bareUpTo(/[,[\](){}:='"]/).source}|`, 'y'),
   quote: "'",
   unquoted: (quoted) => withoutEscapes(quoted.slice(1, -1)),
   arrow: '=',
