@@ -33,12 +33,10 @@ export function symptomsOf(key: DifferenceKey): readonly Look[] {
  * Faults from which a smallest case may follow, although it looks different. An endpoint that leaves out statements of a text
  * answers anything after such a text. One that closes the connection at every error does so at its own errors, too.
  * Binary in place of text is seldom UTF-8. Where earlier statements leave wrong rows or definitions, a later one fails or succeeds because of these.
+ * One that turns each parameter into a text cannot do that with every binary one.
  */
-export function upstreamOf(
-  plan: Plan,
-  { kind, shows, change = '' }: DifferenceKey,
-  isMinimal: boolean,
-): readonly Look[] {
+export function upstreamOf(plan: Plan, key: DifferenceKey, isMinimal: boolean): readonly Look[] {
+  const { kind, shows, change = '' } = key
   // `shows` has the first answer to a text, and `change` the last.
   const mayFail = shows.includes(' done ') || change.startsWith('no error any more')
   return [
@@ -49,7 +47,8 @@ export function upstreamOf(
       }),
     statementsOf(plan).some(isSeveralInOne) && LEAVES_OUT,
     shows.endsWith('not UTF-8') && constantFault({ kind, shows, fault: 'binary' }),
-    isMinimal && isOfStored({ kind, shows }) && STORES_WRONG,
+    isMinimal && isOfStored(key) && STORES_WRONG,
+    isMinimal && refusedOf(plan, key) === BINARY_REFUSED && DIAGNOSES.parameterType,
   ]
 }
 
@@ -175,10 +174,12 @@ export function faultsOf(plan: Plan, key: DifferenceKey, diagnosis?: string): re
 function refusedOf(plan: Plan, { shows }: DifferenceKey): Look {
   if (!OWN_ERROR.test(shows.replace(' done ', ' rows '))) return undefined
   const { sql = '', params, wire } = statementsOf(plan).at(-1) ?? {}
-  if (params?.length === 1 && wire?.parameters === 'binary') return 'refused: a binary parameter'
+  if (params?.length === 1 && wire?.parameters === 'binary') return BINARY_REFUSED
   const [, name] = /^(?:RE)?SET (?:SESSION |LOCAL |GLOBAL )?(\w+)/i.exec(sql) ?? []
   return name && `refused: SET ${name.toUpperCase()}`
 }
+
+const BINARY_REFUSED = 'refused: a binary parameter'
 
 /** The diagnosis that explains a difference, although the difference does not prove it. */
 export function signOf({ shows, skeleton }: DifferenceKey): string | undefined {

@@ -267,14 +267,18 @@ const WORDS: Readonly<Record<string, Words>> = {
 }
 
 /** Undefined unless the result has one column, and only its NULLs stand at the other end. */
-function movedNulls({ mismatch: { reference, subject } }: Headlined): string | undefined {
+function movedNulls(finding: Headlined): string | undefined {
+  const { reference, subject } = finding.mismatch
   const [ours = [], theirs = []] = [reference, subject].map((rows) => rows.split('\n').slice(1))
   const values = (rows: readonly string[]) => rows.filter((one) => one !== 'NULL').join('\n')
   const [right, said] = [ours, theirs].map((rows) =>
     rows[0] === 'NULL' ? 'first' : rows.at(-1) === 'NULL' && 'last',
   )
   const isMoved = right && said && right !== said && values(ours) === values(theirs)
-  return isMoved ? `NULLs are sorted ${said} in place of ${right}` : undefined
+  if (!isMoved) return undefined
+  // A server may mean to do that, and then its makers accept the finding.
+  const isAsPostgres = said === 'first' && /\bDESC$/.test(statementOf(finding))
+  return `NULLs are sorted ${said}${isAsPostgres ? ', as in PostgreSQL and unlike DuckDB,' : ` in place of ${right}`}`
 }
 
 /** A server may have only some of the formats. */

@@ -146,6 +146,44 @@ test('elements that are lost, split or NULL for want of quotes are one cause', a
   expect((await lookedInto(text, joined)).cases).toHaveLength(1)
 })
 
+test("the elements of an ARRAY in DuckDB's own text are one cause, and empty ones are none", async () => {
+  const read = textReader(parseDuckType('VARCHAR[2]'))
+  const cast = wrongCells('VARCHAR[2]', (cell) => {
+    const text = cell.replaceAll('"', '')
+    return read(text) ?? `not VARCHAR[2]: ${text}`
+  })
+  const of = (...all: string[]) => all.map((one) => `SELECT ['${one}', '']::VARCHAR[2];`).join('\n')
+  expect((await lookedInto(of(''), cast)).cases).toEqual([])
+  expect((await lookedInto(of('a,b', 'NULL', '{'), cast)).causes).toBe(1)
+})
+
+test('a refused binary parameter goes with a server that takes each parameter for a text', async () => {
+  const text = `
+-- @delivery extended
+-- @params INTEGER '1'
+SELECT $1 + 1;
+-- @delivery extended params=binary
+-- @params DATE '2000-01-01'
+SELECT $1;`
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    const send: Session['send'] = async (sent, limits) => {
+      const params = sent.params.map((one) => ({ ...one, type: 'VARCHAR' }))
+      const reply = await session.send({ ...sent, params }, limits)
+      const isRefused = sent.wire?.parameters === 'binary' && sent.params[0]?.type === 'DATE'
+      return isRefused
+        ? { ...reply, outcomes: [{ kind: 'error', errorClass: 'other', message: 'cannot scan' }] }
+        : reply
+    }
+    return { send, cancel: () => session.cancel(), close: () => session.close() }
+  }
+  const { cases, causes } = await lookedInto(text, HONEST, {
+    ...lyingTarget(two.honest, HONEST),
+    open,
+  })
+  expect([cases.length, causes]).toEqual([2, 1])
+})
+
 test('raw bytes are one cause, whichever they begin with', async () => {
   const text = `SELECT 'ffffffff-ffff-ffff-ffff-ffffffffffff'::UUID;\nSELECT 'a'::BLOB;`
   const lie = together(

@@ -718,6 +718,13 @@ test('NULLs at the other end are named, and other rows in another order are not'
   expect(order('1\n2\nNULL', 'NULL\n2\n1')).toBe('the rows come in the wrong order at FROM t')
 })
 
+test('NULLs that come first under DESC are said to be as in PostgreSQL', () => {
+  const mismatch = { mismatch: 'order', reference: 'i\n1\nNULL', subject: 'i\nNULL\n1' }
+  expect(headline(mismatch, { text: 'FROM t ORDER BY 1 DESC' })).toBe(
+    'NULLs are sorted first, as in PostgreSQL and unlike DuckDB, at FROM t ORDER BY 1 DESC',
+  )
+})
+
 test('a server that ends right after an error of its own is not blamed on the next statement', () => {
   const steps = [
     { session: 'a', text: 'COPY t TO STDOUT', reference: '1 row', subject: 'error io 58000: pipe' },
