@@ -28,13 +28,14 @@ export async function rewrittenText(
     steps: [...plan.steps.slice(0, stepIndex), last],
   })
   const echo = () => echoed(sql, (one) => upToIt({ ...step, statement: statement(one) }), imitation)
-  const text = quotedInError(found) ?? (statementKind(sql) === 'SELECT' ? await echo() : undefined)
+  const whole = statementKind(sql) === 'SELECT' ? await echo() : undefined
+  const text = whole ?? (sql.includes('\n') ? undefined : quotedInError(found))
   if (text === undefined || !mayStandFor(sql, text)) return undefined
   const imitated = upToIt({ ...step, statement: { ...step.statement, sql: text } })
   return (await explains({ plan: imitated }, found, imitation)) ? text : undefined
 }
 
-/** DuckDB quotes the line of an error. It shortens a long one with three dots. */
+/** DuckDB quotes only the line of an error, and shortens a long one with three dots. */
 function quotedInError({ trial, mismatch }: FoundMismatch): string | undefined {
   const answer = trial.evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
   const [, line] = (answer?.kind === 'error' && /^LINE 1: (.*)$/m.exec(answer.message)) || []

@@ -38,6 +38,17 @@ test('a rewritten write is named where errors have no SQLSTATE', async () => {
   expect(rewritten).toEqual(['UPDATE t SET c = "DEFAULT"'])
 })
 
+test('the first line of a failing statement is not taken for all of it', async () => {
+  const text = `CREATE TABLE t AS SELECT 1 AS i;\nINSERT INTO t SELECT 'y'::INTEGER -- its line\nFROM t WHERE i = 0;`
+  const { cases, rewritten } = await lookedInto(
+    text,
+    HONEST,
+    rewriting(/-- its line\n.*/, '$& OR true'),
+  )
+  expect(cases).toEqual([expect.stringContaining('\n')])
+  expect(rewritten).toEqual([undefined])
+})
+
 test('a rewrite that changes no answer is not blamed for a wrong value', async () => {
   const lie = wrongCells('DOUBLE', () => '7')
   const { rewritten } = await lookedInto('SELECT pi();', lie, rewriting(/pi\(/, 'PI('))
