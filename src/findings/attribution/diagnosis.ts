@@ -131,9 +131,17 @@ function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {
 
 /** A pool that does not reset its connections has the table from an earlier run, so the smallest case does not show where it came from. */
 function isInherited({ plan, subject }: Evidence): boolean {
-  const [first] = statementsOf(plan)
+  const at = plan.steps.findIndex(
+    (one) => one.kind === 'statement' && /\bTEMP/i.test(one.statement.sql),
+  )
+  const step = plan.steps[at]
+  const first = step?.kind === 'statement' ? step.statement : undefined
   const isMade = first?.delivery === 'simple' && /^CREATE TEMP\w* TABLE [^;]*$/i.test(first.sql)
-  return isMade && /already exists/.test(errorIn(subject.records[0]) ?? '')
+  return (
+    isMade &&
+    at === plan.steps.length - 1 &&
+    /already exists/.test(errorIn(subject.records[at]) ?? '')
+  )
 }
 
 /** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports, or has a known cause. */
@@ -164,7 +172,7 @@ function isAsSubject(
   )
   // A server that closes the connection at every error does so at the one that the fault has caused, too.
   const isAsError =
-    mismatch === 'crash' && errorIn(evidence.reference.records[stepIndex]) === undefined
+    mismatch === 'crash' && !errorIn(evidence.reference.records[stepIndex]) && !!errorIn(answer)
   // One that sends wrong SQLSTATEs does so for that error, too.
   const isOther = ({ kind, fault }: DifferenceKey) =>
     kind !== mismatch ||

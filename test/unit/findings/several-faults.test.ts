@@ -149,6 +149,31 @@ test('a temporary table that a new session already has is named so', async () =>
   expect(diagnoses).toEqual(['a new session inherits the temporary tables of a closed one'])
 })
 
+test('an inherited temporary table is recognised behind other steps, too', async () => {
+  const message = 'Catalog Error: Table with name "u" already exists!'
+  const pooled: Lie = (sql) =>
+    sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
+  expect(await diagnosed('SELECT 0; CREATE TEMP TABLE u (i INTEGER);', pooled)).toBe(
+    'a new session inherits the temporary tables of a closed one',
+  )
+})
+
+test('a closed connection is not blamed on a fault with which the reference gives no error', async () => {
+  const closing: Lie = () => ({ kind: 'unknown', reason: 'connection-lost', detail: '' })
+  expect(
+    await diagnosed("-- @delivery extended\n-- @params INTEGER '1'\nSELECT $1;", closing),
+  ).toBeUndefined()
+})
+
+/** The diagnosis of a case that is not reduced, where every other difference has a known cause. */
+async function diagnosed(text: string, lie: Lie) {
+  const sides = { reference: two.reference, subject: lyingTarget(two.honest, lie), profile: duckdb }
+  const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
+  const found = mismatchOf(trial)
+  expect(found).toBeDefined()
+  return found && diagnosisOf({ trial, ...found }, sides, two.settings, () => true)
+}
+
 test('a BEGIN that is only ignored inside of a transaction is called the second one', async () => {
   let begun = 0
   const subject = mistakenTarget(two.honest, (sql) =>
