@@ -196,7 +196,9 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
   // Any text is a value of an opaque type, so no reader refuses these.
   if (subject?.startsWith('?"') && subject.includes(NUL) && !reference?.includes(NUL))
     return RAW_BYTES
-  if (isUnquoted({ reference, subject }, type)) return UNQUOTED
+  if (isUnquoted({ reference, subject }, type, inBraces)) return UNQUOTED
+  // DuckDB's own text of an ARRAY has no quotes.
+  if (isUnquoted({ reference, subject }, type, listText)) return 'JSON'
   const ofElements = isTextual(type) && mannerOfElements({ reference, subject })
   if (ofElements) return ofElements
   // What a server sends for NULL is unreadable in most types, and another value in a string.
@@ -228,23 +230,21 @@ function mannerOfElements({ reference, subject }: DifferingCell): string | undef
 }
 
 /** Whether a list came as its bare elements, although some need quotes. Clients then lose, split or change these. */
-function isUnquoted({ reference, subject }: DifferingCell, type: DuckType): boolean {
+function isUnquoted(
+  { reference, subject }: DifferingCell,
+  type: DuckType,
+  list: CanonicalValueFold['list'],
+): boolean {
   if ((type.id !== 'LIST' && type.id !== 'ARRAY') || reference === null || subject === null)
     return false
   // Such a list is compared by its text.
   if (isTextual(type)) return reference.replace(/^\?"\[(.*)\]"$/s, '?"{$1}"') === subject
-  const texts = /^VARCHAR\[/.test(type.name)
-    ? WITHOUT_QUOTES.map((fold) => foldCanonical(reference, type, fold))
-    : []
-  return texts.some(
-    (text) => text && (text === unreadable(subject, type) || textReader(type)(text) === subject),
-  )
+  const fold: CanonicalValueFold = { ...CANONICAL_FOLD, element: (cell) => cell ?? 'NULL', list }
+  const text = type.name.startsWith('VARCHAR[') && foldCanonical(reference, type, fold)
+  return !!text && (text === unreadable(subject, type) || textReader(type)(text) === subject)
 }
 
-/** In PostgreSQL's braces, and in DuckDB's brackets. */
-const WITHOUT_QUOTES = [(all: readonly string[]) => `{${all.join()}}`, listText].map(
-  (list): CanonicalValueFold => ({ ...CANONICAL_FOLD, element: (cell) => cell ?? 'NULL', list }),
-)
+const inBraces = (elements: readonly string[]) => `{${elements.join()}}`
 
 function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly number[] {
   const nameAt = (at: number): string | undefined => {

@@ -1,5 +1,5 @@
 import { aroundChange, clip } from '../../model/clip.js'
-import { DIAGNOSES, diagnosisText, GOES_ON, staleCause } from '../../model/diagnoses.js'
+import { causeOf, DIAGNOSES, diagnosisText, GOES_ON, staleCause } from '../../model/diagnoses.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -46,6 +46,7 @@ export interface Headlined {
   readonly rewritten?: string
   readonly status?: string
   readonly observed?: string
+  readonly votes?: EventOf<'finding-closed'>['votes']
   readonly reduced?: { readonly minimal: boolean }
 }
 
@@ -62,7 +63,8 @@ export function headlineOf(asLogged: Headlined): string {
     rowsLeft(finding) ?? notCancelled(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const said = [
-    driverOf(finding),
+    causeOf(finding.diagnosis) ? undefined : driverOf(finding),
+    ofEngine(finding),
     finding.status === 'flaky' && 'at times',
     snapshot ? `with concurrent writers, from snapshot ${snapshot} on` : sessionsOf(finding),
     diagnosisOf(finding),
@@ -82,6 +84,14 @@ function driverOf(finding: Headlined): string | undefined {
   const { driver, delivery } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
   const where = delivery?.includes('messages=') ? ' wherever it sends these messages' : ''
   return driver && `${driver} is affected${where}`
+}
+
+/** Where the reference differs from itself, the server's makers cannot mend it. */
+function ofEngine({ votes = [] }: Headlined): string | undefined {
+  const vote = votes.find(
+    ({ voter, says }) => says === 'differs' && voter.startsWith('the reference with '),
+  )
+  return vote && `DuckDB itself differs ${vote.voter.replace('the reference ', '')}`
 }
 
 /** It stands behind the sentence, so that a long error does not cut it off. */

@@ -18,13 +18,17 @@ export function wrongValueText(finding: Headlined): string {
     ? withDelivery(stepOf(finding))
     : atStatement(finding, true)
   const [type, how] = sighting?.shows.split(': ') ?? []
-  if (type === undefined || how === undefined) return `a wrong value: ${summary}${where}`
+  const isAsDuckDB = sighting?.fault === 'JSON'
+  if (type === undefined || how === undefined)
+    return `${isAsDuckDB ? "lists come as PostgreSQL's arrays and in DuckDB's brackets" : 'a wrong value'}: ${summary}${where}`
   const names = typeNames(finding, { type, how })
   const types = listed(names, TYPES_LENGTH_MAX)
   if (sighting?.fault === RAW_BYTES)
     return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
   if (sighting?.fault === UNQUOTED)
     return `an element of an array is sent without the quotes that it needs: ${summary}${atStatement(finding)}`
+  if (isAsDuckDB && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !describedAs(finding))
+    return `DuckDB's own text of a ${sighting.types.join()} is passed on, whose elements have no quotes and cannot be read back: ${summary}${where}`
   const manner = mannerOf(finding, { type, how })
   // The statement comes last, so that a long headline loses its end and not the values.
   return (

@@ -776,3 +776,33 @@ test('a driver is not said to send its messages for the smallest statement', () 
     'pgx 5 is affected wherever it sends these messages: no answer comes at SELECT 1 in the extended protocol with the messages Parse, Flush, Bind, Execute',
   )
 })
+
+test('a difference that DuckDB shows by itself is not blamed on the server', () => {
+  const votes = [
+    { voter: 'the reference with its optimizers off', says: 'differs', detail: '' },
+    { voter: 'the subject with every result in binary', says: 'differs', detail: '' },
+  ]
+  const order = (more: object) => headline({ mismatch: 'order' }, { text: 'FROM t' }, more)
+  expect([order({ votes }), order({ votes: votes.slice(1) })]).toEqual([
+    'DuckDB itself differs with its optimizers off: the rows come in the wrong order at FROM t',
+    'the rows come in the wrong order at FROM t',
+  ])
+})
+
+test('a fault of the server is not blamed on the driver that has met it', () => {
+  const step = { driver: 'pgx 5', text: 'FROM t' }
+  expect(headline({ mismatch: 'order' }, step, { diagnosis: DIAGNOSES.inherited })).toMatch(
+    /^a new session/,
+  )
+})
+
+test("DuckDB's own text of an ARRAY is named as that", () => {
+  const summary = '(["{", ""]) became (not VARCHAR[2]: [{, ])'
+  const sighting = ofValue('VARCHAR[2]', {
+    shows: 'VARCHAR in LIST: a value became no value',
+    fault: 'JSON',
+  })
+  expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toMatch(
+    /^DuckDB's own text of a VARCHAR\[2\] is passed on/,
+  )
+})
