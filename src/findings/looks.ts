@@ -283,10 +283,10 @@ export function valueFaults(plan: Plan, key: DifferenceKey): readonly Look[] {
 
 /**
  * A server writes binary results and the data of COPY with code of their own, which is wrong for many types at once. Dates and
- * times it leaves to one library.
+ * times in the form of ISO 8601 come from one library.
  */
 function unreadOf(plan: Plan, { shows, fault }: DifferenceKey): Look {
-  const ofMoment = OF_MOMENT.test(shows) && 'unreadable dates and times'
+  const ofMoment = OF_MOMENT.test(shows) && AS_ISO.test(fault ?? '') && 'moments as in ISO 8601'
   if (!/became (?:no value|an empty text)$/.test(shows) && fault !== RAW_BYTES) return ofMoment
   const isAsked = statementsOf(plan).some(({ wire }) => wire?.results === 'binary')
   if (isAsked || fault?.startsWith('bytes ')) return 'unreadable in binary'
@@ -295,6 +295,9 @@ function unreadOf(plan: Plan, { shows, fault }: DifferenceKey): Look {
 
 const OF_MOMENT =
   /^(?:DATE|TIME)[\w ]*(?<! in [A-Z]+): (?:a value became no value|misread by clients)$/
+
+/** The shape of `-0043-03-15`, `00:00Z` or `2000-01-01T00:00Z`. */
+const AS_ISO = /^[n:T]+Z?$/
 
 const AS_BYTES = /not UTF-8$|described as text and come as binary$/
 

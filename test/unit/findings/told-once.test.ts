@@ -341,10 +341,10 @@ test('an error is not blamed on the delivery in which the endpoint also goes on 
   expect(deliveries[0]).toBe('simple')
 })
 
-test('dates and times that cannot be read are one cause, whatever their texts', async () => {
+test('dates and times that come as in ISO 8601 are one cause', async () => {
   const text = `SELECT DATE '2000-01-01';\nSELECT TIME '12:00:00';\nSELECT TIMESTAMP '2000-01-01';\nSELECT true;`
   const lie = together(
-    wrongCells('DATE', () => 'not DATE: 1.1.2000'),
+    wrongCells('DATE', () => 'not DATE: -0043-03-15'),
     wrongCells('TIME', () => 'not TIME: 12:00'),
     wrongCells(
       'TIMESTAMP',
