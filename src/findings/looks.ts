@@ -33,7 +33,7 @@ export function symptomsOf(key: DifferenceKey): readonly Look[] {
  * Faults from which a smallest case may follow, although it looks different. An endpoint that leaves out statements of a text
  * answers anything after such a text. One that closes the connection at every error does so at its own errors, too.
  * Binary in place of text is seldom UTF-8. Where earlier statements leave wrong rows or definitions, a later one fails or succeeds because of these.
- * One that turns each parameter into a text cannot do that with every binary one.
+ * An endpoint that converts each parameter to text may refuse binary ones for that reason.
  */
 export function upstreamOf(plan: Plan, key: DifferenceKey, isMinimal: boolean): readonly Look[] {
   const { kind, shows, change = '' } = key
@@ -111,7 +111,7 @@ export function missedConflictOf({ shows, change = '' }: DifferenceKey): Look {
   return /conflict/i.test(change) && 'missed: a write conflict'
 }
 
-/** The type of the wrong value, without the lists around it. Infinity has code of its own in all types. */
+/** The type of the wrong value, without the lists around it. Undefined for infinity, which is one cause in all types. */
 export function wrongTypeOf({ kind, shows, types, fault }: DifferenceKey): Look {
   const [type] =
     /MAP|STRUCT|^\w+(?!.* in (?:MAP|STRUCT))/.exec(types.length === 1 ? types.join() : shows) ?? []

@@ -25,7 +25,7 @@ export const DIAGNOSES = {
   binaryParameter: 'a binary parameter is read as another value',
 } as const
 
-/** What a headline says where the stored words claim more than the test for the fault has shown. */
+/** Headlines use these words in place of the stored ones, which claim more than goldeneye has tested. */
 const IN_HEADLINE: Readonly<Record<string, string>> = {
   // A pool that lends a connection for each statement answers the same question in the same way.
   [DIAGNOSES.sharedConnection]: 'sessions have no connection of their own',
@@ -56,9 +56,11 @@ export function staleCause(diagnosis: string | undefined): string | undefined {
 export const RAW_BYTES = 'raw bytes as text'
 export const UNQUOTED = 'elements without quotes'
 export const FINITE = 'infinity became a moment'
+/** A nested value comes as JSON, or as DuckDB prints it. */
+export const AS_NESTED_TEXT = 'JSON'
 export const GOES_ON = 'answers after an error'
 
-/** Stands in what was observed of a statement after which the endpoint never answered again. */
+/** `observed` of a finding contains this if the endpoint never answered again after the statement. */
 export const LOST_SINCE = '; since then '
 
 /** Mismatches about how an endpoint chooses its SQLSTATEs. They end before a colon and the errors of the case. */

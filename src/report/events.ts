@@ -48,7 +48,7 @@ const stepSchema = z.object({
   params: z.string().optional(),
   /** Whether one of its parameters is NULL. */
   hasNull: z.boolean().optional(),
-  /** By which the subject has described the column of its answer, where that has only one. */
+  /** The OID of the column in the subject's answer, if that has exactly one column. */
   oid: z.number().optional(),
   reference: z.string(),
   subject: z.string(),

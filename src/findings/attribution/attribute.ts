@@ -54,7 +54,7 @@ export async function attribute(
   if (accused.isFlaky) return decided
   const { settings, isExplained } = voting
   const diagnosis = await unlessCutShort(() => diagnosisOf(accused, sides, settings, isExplained))
-  // A statement that is not answered is not sent in further forms.
+  // A statement that hangs or ends the server is not sent again to learn its rewritten text.
   if (diagnosis || decided.blame !== 'genuine' || isUnanswered(accused.mismatch))
     return { ...decided, diagnosis }
   const imitation = { sides, settings, isExplained }

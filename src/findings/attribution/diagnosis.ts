@@ -131,17 +131,10 @@ function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {
 
 /** A pool that does not reset its connections has the table from an earlier run, so the smallest case does not show where it came from. */
 function isInherited({ plan, subject }: Evidence): boolean {
-  const at = plan.steps.findIndex(
-    (one) => one.kind === 'statement' && /\bTEMP/i.test(one.statement.sql),
-  )
-  const step = plan.steps[at]
-  const first = step?.kind === 'statement' ? step.statement : undefined
-  const isMade = first?.delivery === 'simple' && /^CREATE TEMP\w* TABLE [^;]*$/i.test(first.sql)
-  return (
-    isMade &&
-    at === plan.steps.length - 1 &&
-    /already exists/.test(errorIn(subject.records[at]) ?? '')
-  )
+  const [last, ...before] = statementsOf(plan).toReversed()
+  const isMade = last?.delivery === 'simple' && /^CREATE TEMP\w* TABLE [^;]*$/i.test(last.sql)
+  if (!isMade || before.some(({ sql }) => /\bTEMP/i.test(sql))) return false
+  return /already exists/.test(errorIn(subject.records[plan.steps.length - 1]) ?? '')
 }
 
 /** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports, or has a known cause. */

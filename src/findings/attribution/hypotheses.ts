@@ -21,7 +21,7 @@ export interface Hypothesis {
     readonly question: Plan
     readonly holds: (values: readonly (string | undefined)[]) => boolean
   }
-  /** Its own question has shown it, so its errors need not be the same: they may name what goldeneye has qualified. */
+  /** A question has already shown this fault, so the error messages are not compared. They may differ in qualified names. */
   readonly isProven?: boolean
   /** What happens on the reference beside the plan. */
   readonly watch?: ExecutionObserver

@@ -10,8 +10,8 @@ import { valuesOf } from './server-faults.js'
 
 /**
  * The text that the subject's DuckDB has got in place of the statement with the mismatch, if the reference answers that text as the
- * subject did. Many servers parse each statement and print it again. That joins no findings, because each wrong translation has to be
- * mended, or accepted, by itself. Throws TargetLost and Interrupted.
+ * subject did. Many servers parse each statement and print it again. This is no diagnosis, which would join findings: each wrong
+ * translation has to be mended, or accepted, by itself. Throws TargetLost and Interrupted.
  */
 export async function rewrittenText(
   found: FoundMismatch,

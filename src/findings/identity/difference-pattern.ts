@@ -1,6 +1,13 @@
 import { isOutage } from '../../judge/outage.js'
 import { differingCells } from '../../judge/rows/differing-cells.js'
-import { ABOUT_SQLSTATES, FINITE, GOES_ON, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
+import {
+  ABOUT_SQLSTATES,
+  AS_NESTED_TEXT,
+  FINITE,
+  GOES_ON,
+  RAW_BYTES,
+  UNQUOTED,
+} from '../../model/diagnoses.js'
 import type { Evidence } from '../../model/history.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
@@ -172,7 +179,7 @@ function betweenDeliveries(evidence: Evidence, mismatch: Mismatch): DifferencePa
         : []
     },
   )
-  return { ...plain('another value'), ...(new Set(counts).size > 1 && { fault: 'JSON' }) }
+  return { ...plain('another value'), ...(new Set(counts).size > 1 && { fault: AS_NESTED_TEXT }) }
 }
 
 interface DifferingCell {
@@ -198,15 +205,14 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
     return RAW_BYTES
   if (isUnquoted({ reference, subject }, type, inBraces)) return UNQUOTED
   // DuckDB's own text of an ARRAY has no quotes.
-  if (isUnquoted({ reference, subject }, type, listText)) return 'JSON'
+  if (isUnquoted({ reference, subject }, type, listText)) return AS_NESTED_TEXT
   const ofElements = isTextual(type) && mannerOfElements({ reference, subject })
   if (ofElements) return ofElements
   // What a server sends for NULL is unreadable in most types, and another value in a string.
   const text =
     unreadable(subject ?? '', type) ?? (reference === null && subject ? subject : undefined)
   if (RAW.test(text ?? '')) return RAW_BYTES
-  // Nested values as JSON or as DuckDB prints them, whatever is inside.
-  if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return 'JSON'
+  if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return AS_NESTED_TEXT
   const shape = text?.replaceAll(NUMBER, 'n')
   // The number that DuckDB stores for infinity is a year that only some types can hold. In the others it cannot be read.
   if (/^-?infinity$/.test(reference ?? '') && /n:n|^\+?n+$/.test(shape ?? '')) return FINITE

@@ -28,7 +28,7 @@ export function wrongErrorText(finding: Headlined): string | undefined {
 export function lostText(finding: Headlined): string {
   const { summary, subject } = finding.mismatch
   if (summary.startsWith('no session ')) return `no session can be opened: ${subject}`
-  // The connection may be there still, and the database behind it not.
+  // The database may have crashed while the connection stays open.
   if (subject.includes('(crash)')) return `${summary}: ${statementOf(finding) || 'a statement'}`
   const [, error] = /^(error .*); unknown /.exec(stepOf(finding)?.subject ?? '') ?? []
   if (error)

@@ -72,11 +72,8 @@ export function headlineOf(asLogged: Headlined): string {
   ]
     .filter(Boolean)
     .join(': ')
-  return (
-    clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX) +
-    rewriteOf(finding) +
-    reachOf(finding, said)
-  )
+  const clipped = clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX)
+  return clipped + rewriteOf(finding) + reachOf(finding, said)
 }
 
 /** A driver chooses its messages by the statement, for example by its parameters. The reduction keeps the messages and changes the statement. */
@@ -86,7 +83,7 @@ function driverOf(finding: Headlined): string | undefined {
   return driver && `${driver} is affected${where}`
 }
 
-/** Where the reference differs from itself, the server's makers cannot mend it. */
+/** If standalone DuckDB differs under other settings, the fault is in DuckDB and not in the server. */
 function ofEngine({ votes = [] }: Headlined): string | undefined {
   const vote = votes.find(
     ({ voter, says }) => says === 'differs' && voter.startsWith('the reference with '),
@@ -94,7 +91,7 @@ function ofEngine({ votes = [] }: Headlined): string | undefined {
   return vote && `DuckDB itself differs ${vote.voter.replace('the reference ', '')}`
 }
 
-/** It stands behind the sentence, so that a long error does not cut it off. */
+/** The rewritten text is added after the headline is clipped, so that a long error does not cut it off. */
 function rewriteOf({ rewritten }: Headlined): string {
   const text = rewritten && clip(oneLine(withPlainNames(rewritten)), HEADLINE_LENGTH_MAX / 2)
   return text ? `; the server rewrites the statement to ${text}` : ''
@@ -286,7 +283,7 @@ function movedNulls(finding: Headlined): string | undefined {
   )
   const isMoved = right && said && right !== said && values(ours) === values(theirs)
   if (!isMoved) return undefined
-  // A server may mean to do that, and then its makers accept the finding.
+  // A server may follow PostgreSQL on purpose. Its developers then know to accept the finding.
   const isAsPostgres = said === 'first' && /\bDESC$/.test(statementOf(finding))
   return `NULLs are sorted ${said}${isAsPostgres ? ', as in PostgreSQL and unlike DuckDB,' : ` in place of ${right}`}`
 }

@@ -1,5 +1,5 @@
 import { clip } from '../../model/clip.js'
-import { FINITE, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
+import { AS_NESTED_TEXT, FINITE, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
 import { isOfOneValue } from '../../sql/one-value.js'
 import { nameOfOid } from '../../types/sql-types.js'
 import { isUnreadable } from '../../values/compare/value-difference.js'
@@ -18,16 +18,16 @@ export function wrongValueText(finding: Headlined): string {
     ? withDelivery(stepOf(finding))
     : atStatement(finding, true)
   const [type, how] = sighting?.shows.split(': ') ?? []
-  const isAsDuckDB = sighting?.fault === 'JSON'
+  const isNestedText = sighting?.fault === AS_NESTED_TEXT
   if (type === undefined || how === undefined)
-    return `${isAsDuckDB ? "lists come as PostgreSQL's arrays and in DuckDB's brackets" : 'a wrong value'}: ${summary}${where}`
+    return `${isNestedText ? "lists come as PostgreSQL's arrays and in DuckDB's brackets" : 'a wrong value'}: ${summary}${where}`
   const names = typeNames(finding, { type, how })
   const types = listed(names, TYPES_LENGTH_MAX)
   if (sighting?.fault === RAW_BYTES)
     return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
   if (sighting?.fault === UNQUOTED)
     return `an element of an array is sent without the quotes that it needs: ${summary}${atStatement(finding)}`
-  if (isAsDuckDB && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !describedAs(finding))
+  if (isNestedText && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !describedAs(finding))
     return `DuckDB's own text of a ${sighting.types.join()} is passed on, whose elements have no quotes and cannot be read back: ${summary}${where}`
   const manner = mannerOf(finding, { type, how })
   // The statement comes last, so that a long headline loses its end and not the values.
@@ -114,15 +114,15 @@ function unreadableText(
     : `${these} not in PostgreSQL's text format: ${sent}`
 }
 
-/** PostgreSQL has no text format for these, so goldeneye reads several. */
+/** PostgreSQL has no text format for these types, so a headline must not ask for one. */
 const ONLY_IN_DUCKDB = /^(?:MAP|UNION)\(|\[\d+\]/
 
 /** The type that the server takes this one for. Its text may then be right for that type. */
 function describedAs(finding: Headlined): string | undefined {
   const { sighting, shows = [] } = finding
-  // No OID is wrong for a type that only DuckDB has, so no difference of types names this one.
+  // goldeneye accepts any OID for a type that only DuckDB has, so `shows` cannot have this one.
   const own = nameOfOid(stepOf(finding)?.oid ?? 0)
-  if (sighting?.fault === 'JSON' && /^jsonb?$/.test(own ?? '')) return own
+  if (sighting?.fault === AS_NESTED_TEXT && /^jsonb?$/.test(own ?? '')) return own
   const type = `${sighting?.types.join()} became `
   return pgNameOf(shows.find((one) => one.startsWith(`${type}oid `))?.slice(type.length))
 }

@@ -806,3 +806,11 @@ test("DuckDB's own text of an ARRAY is named as that", () => {
     /^DuckDB's own text of a VARCHAR\[2\] is passed on/,
   )
 })
+
+test('a list that comes in two notations is not called a wrong value', () => {
+  const mismatch = { mismatch: 'value', summary: 'sent in two ways, ({}) became ([])' }
+  const sighting = { skeleton: '', types: [], shows: 'another value', fault: 'JSON' }
+  expect(headline(mismatch, { text: 'FROM t' }, { sighting })).toBe(
+    "lists come as PostgreSQL's arrays and in DuckDB's brackets: sent in two ways, ({}) became ([]) at FROM t",
+  )
+})
