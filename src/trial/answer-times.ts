@@ -86,10 +86,17 @@ export class AnswerTimes {
   }
 }
 
-/** The number of digits of its length. A batch of a thousand statements says nothing of how long a single one may take. */
+/**
+ * The number of digits of its length, or of what it generates. A batch of a thousand statements, or a series of 65 535 rows, says
+ * nothing of how long a small statement may take.
+ */
 function sizeOf({ sql, params, copyData }: Statement): number {
-  return String(sql.length + params.length + Object.values(copyData ?? {}).join().length).length
+  const length = sql.length + params.length + Object.values(copyData ?? {}).join().length
+  const counts = (GENERATES.test(sql) && sql.match(/\d+/g)) || []
+  return counts.reduce((most, count) => Math.max(most, count.length), String(length).length)
 }
+
+const GENERATES = /\b(?:range|generate_series|repeat)\(/i
 
 /** A statement that stops at a cancel request has a status, too. */
 export function isAnswer({ outcomes, status }: Reply): boolean {

@@ -27,6 +27,7 @@ test.each([
 })
 
 const BATCH = 'DELETE FROM t;'.repeat(1000)
+const SERIES = 'FROM generate_series(1, 65535)'
 
 /** The time limit of each text. One with `hangs` gets no answer, and the plan of one with `retried` runs again after a timeout. */
 async function limitsOf(...texts: readonly string[]): Promise<readonly number[]> {
@@ -36,7 +37,7 @@ async function limitsOf(...texts: readonly string[]): Promise<readonly number[]>
   const session: Session = {
     send: async ({ sql }, { timeoutMs }) => {
       limits.push(timeoutMs)
-      nowMs += sql === BATCH ? 3000 : 1
+      nowMs += sql === BATCH || sql === SERIES ? 3000 : 1
       const silent = { kind: 'unknown', reason: 'timeout', detail: '' } as const
       return { outcomes: sql.includes('hangs') ? [silent] : [], status: 'I' }
     },
@@ -50,10 +51,16 @@ async function limitsOf(...texts: readonly string[]): Promise<readonly number[]>
   return limits
 }
 
-test('a slow batch raises the limit after a hang only for texts as long as it', async () => {
-  const limits = await limitsOf(BATCH, 'SELECT hangs', 'SELECT 2', BATCH)
-  expect(limits).toEqual([30_000, 30_000, 2000, 15_000])
-})
+test.each([
+  ['batch', BATCH],
+  ['series', SERIES],
+])(
+  'a slow %s raises the limit after a hang only for statements as large as it',
+  async (_, slow) => {
+    const limits = await limitsOf(slow, 'SELECT hangs', 'SELECT 2', slow)
+    expect(limits).toEqual([30_000, 30_000, 2000, 15_000])
+  },
+)
 
 test('after a hang, a query that will be retried is given up early, and its retry is not', async () => {
   const later = ['retried SELECT 2 hangs', 'SELECT 2 hangs', 'retried DELETE FROM t']
