@@ -4,10 +4,11 @@ import type { Evidence, StepRecord } from '../../model/history.js'
 import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
+import type { Delivery } from '../../model/statement.js'
 import { asSimpleQueries } from '../../reduce/delivery.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { Trial } from '../../trial/trial.js'
-import { needsOfSteps, needText } from './statement-needs.js'
+import { FAILS, needsOfSteps, needText } from './statement-needs.js'
 import { isStored, StoredTypes } from './stored-types.js'
 
 interface Refusal {
@@ -20,7 +21,7 @@ interface Refusal {
   readonly trust?: 'old' | 'sure'
 }
 
-/** After this number of lost connections, a delivery is no longer used in the run. */
+/** After this number of lost connections, a delivery is no longer used for such statements in the run. */
 const LOST_BY_DELIVERY_MAX = 3
 
 export type RefusalReasons = readonly { readonly because: string; readonly count: number }[]
@@ -112,30 +113,37 @@ export class Refusals {
       if (hasFollowers(evidence, stepIndex)) break
     }
     // Only the last trial of a case is reported. Giving up a delivery before it would hide the lost connection.
-    if (!isLearned) this.countLosses(evidence)
+    if (!isLearned) this.countLosses(evidence, needs)
     return isLearned
   }
 
   /** The steps after a lost connection that was not replaced say nothing about their deliveries. */
-  private countLosses({ plan, subject }: Evidence): void {
+  private countLosses({ plan, subject }: Evidence, needs: readonly ReadonlySet<string>[]): void {
     for (const { stepIndex, outcomes, isReopened = false } of subject.records) {
       if (!outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')) continue
-      this.countLost(plan.steps[stepIndex], isReopened)
+      this.countLost(plan.steps[stepIndex], needs[stepIndex], isReopened)
       if (!isReopened) return
     }
   }
 
-  /** Gives up a delivery that never works, or whose lost connections cost the rest of their cases. */
-  private countLost(step: Step | undefined, isReopened: boolean): void {
+  /**
+   * Gives up a delivery that never works, or whose lost connections cost the rest of their cases. It is given up only for statements like
+   * the lost ones, so that a server that hangs at a Flush still has the rest of its extended protocol tested.
+   */
+  private countLost(
+    step: Step | undefined,
+    all: ReadonlySet<string> | undefined,
+    isReopened: boolean,
+  ): void {
     if (step?.kind !== 'statement' || step.statement.delivery === 'simple') return
-    const { delivery, wire } = step.statement
-    const forms = [wire?.results && 'results', wire?.parameters && 'parameters'].filter(Boolean)
-    const needs = [`delivery:${delivery}`, ...forms.map((form) => `wire:${delivery} ${form}`)]
+    const { delivery } = step.statement
+    const forms = formsOf(delivery).filter(([need]) => all?.has(need))
+    const needs = [`delivery:${delivery}`, ...forms.map(([need]) => need)]
     if (isReopened && needs.every((need) => this.known.has(need))) return
     const times = count(this.lost, needs.join())
     if (times !== LOST_BY_DELIVERY_MAX) return
-    const binary = forms.length > 0 ? ` with binary ${forms.join(' and ')}` : ''
-    const because = `the endpoint lost ${times} connections at the delivery ${delivery}${binary}`
+    const how = forms.length > 0 ? ` with ${forms.map(([, words]) => words).join(' and ')}` : ''
+    const because = `the endpoint lost ${times} connections at the delivery ${delivery}${how}`
     this.refusals.unshift({ needs: new Set(needs), because, times: 0, trust: 'sure' })
   }
 
@@ -163,6 +171,18 @@ export class Refusals {
   private unknownOf(needs: ReadonlySet<string>): ReadonlySet<string> {
     return new Set([...needs].filter((need) => !this.known.has(need)))
   }
+}
+
+/** What takes other code in a server than the plain delivery does, and its words in a report. */
+function formsOf(delivery: Delivery): readonly (readonly [need: string, words: string])[] {
+  return [
+    [`wire:${delivery} results`, 'binary results'],
+    [`delivery:${delivery} with parameters`, 'parameters'],
+    [`wire:${delivery} parameters`, 'binary parameters'],
+    [`wire:${delivery} fetchRows`, 'a row limit'],
+    [`wire:${delivery} messages`, 'the messages of a driver'],
+    [FAILS, 'a statement that fails'],
+  ]
 }
 
 function withParts(plan: Plan, parts: readonly (readonly Step[])[]): Plan {

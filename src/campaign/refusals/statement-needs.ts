@@ -15,6 +15,9 @@ const ANY_FUNCTION = { has: (name: string) => !isKeyword(name) } as unknown as F
  */
 const NOT_SENT = /^compare:|beside others$|^parameter:.* (?:\d|later)$|^delivery:(?:.* )?simple$/
 
+/** The need of a step at which the reference gives an error. */
+export const FAILS = 'result:error'
+
 /**
  * The features that an endpoint needs for each step of a plan, such as `function:sum`, `cast:HUGEINT` or
  * `clause:SELECT QUALIFY`. The reference's answers add the types of results, such as `result:UUID`.
@@ -36,6 +39,7 @@ export function needsOfSteps(
         for (const feature of features) if (!NOT_SENT.test(feature)) needs.add(feature)
     }
     for (const need of inBinary(step, needs)) needs.add(need)
+    if (records[0]?.outcomes.at(-1)?.kind === 'error') needs.add(FAILS)
     return needs
   })
 }

@@ -135,6 +135,19 @@ SELECT a FROM t;`
   })
 
   test.each([
+    ['a statement that fails', 'prepared', 'nothing'],
+    ['a row limit', 'prepared fetch=2', '2'],
+    ['the messages of a driver and a statement that fails', 'prepared messages=PDHBE', 'nothing'],
+  ])('is a delivery only with %s, if only that loses connections', async (how, delivery, text) => {
+    const run = losingAt(text)
+    const lossy = `BEGIN;\n-- @delivery ${delivery}\nSELECT ${text};`
+    for (const one of [lossy, lossy, lossy]) await run(one)
+    const because = `the endpoint lost 3 connections at the delivery prepared with ${how}`
+    expect((await run(lossy)).simplified).toEqual([{ what: 'statement', because, count: 1 }])
+    expect((await run(prepared('1'))).simplified).toEqual([])
+  })
+
+  test.each([
     ['single queries lose their connections', ''],
     ['several statements come after one lost connection', 'BEGIN;\n'],
   ])('is no delivery where %s', async (_, before) => {
