@@ -112,11 +112,12 @@ function plain(text: string): string {
   return visible(text.replace(/\s+/g, ' ').trim()).replace(/[\\`*_[\]<>|#~&@]/g, '\\$&')
 }
 
-/** A code block whose fence is longer than any run of backticks in the text. */
+/** A code block whose fence is longer than any run of backticks in the text. With a raw control character, tools take the file for binary. */
 function fence(text: string, language: string): string {
   const runs = (text.match(/`+/g) ?? []).map((run) => run.length)
   const ticks = '`'.repeat(Math.max(3, ...runs.map((length) => length + 1)))
-  return `${ticks}${language}\n${text.replace(/\n+$/, '')}\n${ticks}`
+  const shown = text.replace(/\n+$/, '').replaceAll(/[^\P{Cc}\n\t]/gu, visible)
+  return `${ticks}${language}\n${shown}\n${ticks}`
 }
 
 function cut(text: string): string {

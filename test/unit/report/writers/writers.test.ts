@@ -232,6 +232,12 @@ describe('junit.xml', () => {
 describe('Markdown', () => {
   const summary = summarize(syntheticRun())
 
+  test('has no raw control character, which would make it a binary file', () => {
+    const [finding] = summary.findings
+    const odd = finding && { ...finding, case: "SELECT '\0\x1b',\t0;" }
+    expect(odd && findingMarkdown(odd, summary, 'r')).toContain("SELECT '\\u0000\\u001b',\t0;")
+  })
+
   test('of a finding is an issue that can be pasted', () => {
     const [finding] = summary.findings
     const text = finding ? findingMarkdown(finding, summary, 'reports/a-run') : ''
