@@ -4,27 +4,31 @@ import { describeOutcome } from '../judge/describe.js'
 import type { Evidence, StepRecord } from '../model/history.js'
 import type { Step } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
+import { IN_PROCESS } from '../model/target.js'
+import { hasUndeclared } from '../targets/postgres-protocol/parameter-oids.js'
 
 export function stepsShown(evidence: Evidence) {
   const { plan } = evidence
   const drivers = new Map(plan.sessions.map(({ name, driver }) => [name, driver?.name]))
+  const isOverWire = evidence.subject.target.address !== IN_PROCESS
   return plan.steps.map((step, index) => ({
     session: step.session,
     ...(drivers.get(step.session) && { driver: drivers.get(step.session) }),
     text: stepText(step),
-    ...(step.kind === 'statement' && howSent(step.statement)),
+    ...(step.kind === 'statement' && howSent(step.statement, isOverWire)),
     ...describedBy(evidence.subject.records[index]),
     reference: answer(evidence.reference.records[index]),
     subject: answer(evidence.subject.records[index]),
   }))
 }
 
-function howSent(sent: Statement) {
+function howSent(sent: Statement, isOverWire: boolean) {
   const { delivery, params } = sent
   return {
     ...(delivery !== 'simple' && { delivery: printDelivery(sent) }),
     ...(params.length > 0 && { params: printParams(params) }),
     ...(params.some(({ text }) => text === null) && { hasNull: true }),
+    ...(isOverWire && params.length > 0 && hasUndeclared(sent) && { hasUndeclared: true }),
   }
 }
 

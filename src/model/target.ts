@@ -16,6 +16,9 @@ export interface TargetFacts {
   readonly nodes: readonly string[]
 }
 
+/** The address of a target that no socket leads to. */
+export const IN_PROCESS = 'in process'
+
 export interface Limits {
   readonly timeoutMs: number
   /** When this signal is aborted, the statement is given up as if its timeout had expired. */

@@ -48,6 +48,8 @@ const stepSchema = z.object({
   params: z.string().optional(),
   /** Whether one of its parameters is NULL. */
   hasNull: z.boolean().optional(),
+  /** Whether the endpoint gets one of them with the OID 0, and has to infer its type. */
+  hasUndeclared: z.boolean().optional(),
   /** The OID of the column in the subject's answer, if that has exactly one column. */
   oid: z.number().optional(),
   reference: z.string(),

@@ -2,7 +2,7 @@ import type { ExecutionObserver } from '../../execute/execute.js'
 import type { Evidence } from '../../model/history.js'
 import { statementsOf } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
-import type { Limits } from '../../model/target.js'
+import { IN_PROCESS, type Limits } from '../../model/target.js'
 import { isRead } from '../../sql/statement-kind.js'
 
 /** DuckDB starts a transaction at its first use of the database, and only one that has written blocks a CHECKPOINT. */
@@ -17,7 +17,7 @@ export function olderTransaction(
   { plan, reference }: Evidence,
   limits: Limits,
 ): ExecutionObserver | undefined {
-  const isOwn = reference.target.profile === 'duckdb' && reference.target.address === 'in process'
+  const isOwn = reference.target.profile === 'duckdb' && reference.target.address === IN_PROCESS
   if (!isOwn || statementsOf(plan).every(({ sql }) => isRead(sql))) return undefined
   return {
     before: async ({ target, scope, records }) => {

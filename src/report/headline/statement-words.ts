@@ -41,9 +41,13 @@ export function withDelivery(step: EventStep | undefined): string {
     DELIVERY_WORDS[option] ??
     option
       .replace(/^fetch=/, 'a row limit of ')
+      .replace(/^declared=.*/, '')
       .replace(/^cancel=.*/, 'a cancel request')
       .replace(/^messages=(.*)/, (_, letters) => `the messages ${clientMessages(letters)}`)
-  const all = [...options.map(inWords), ...(step?.hasNull ? ['a NULL parameter'] : [])]
+  const parameter = step?.hasNull
+    ? 'a NULL parameter'
+    : step?.hasUndeclared && 'a parameter of undeclared type (OID 0)'
+  const all = [...options.map(inWords), parameter].filter(Boolean)
   return `${DELIVERY_WORDS[kind] ?? ''}${all.length > 0 ? ` with ${all.join(' and ')}` : ''}`
 }
 

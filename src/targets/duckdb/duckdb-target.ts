@@ -3,7 +3,15 @@ import { TargetLost, UsageError } from '../../model/errors.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { NodeChoice } from '../../model/plan.js'
 import type { StateReport, StateUnavailable } from '../../model/state.js'
-import type { Kept, ProcessUsage, Scope, Session, Target, TargetFacts } from '../../model/target.js'
+import {
+  IN_PROCESS,
+  type Kept,
+  type ProcessUsage,
+  type Scope,
+  type Session,
+  type Target,
+  type TargetFacts,
+} from '../../model/target.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type SecretSource } from '../binder.js'
@@ -144,7 +152,7 @@ export class DuckDBTarget implements Target {
     this.statementLog = new StatementLog(join(options.directory, `${options.name}.last.sql`))
     const { name, label = name } = options
     const duckdb = duckdbVersionIn(version)
-    const place = { address: 'in process', nodes: [name] }
+    const place = { address: IN_PROCESS, nodes: [name] }
     this.facts = { name: label, version, duckdb, profile: 'duckdb', ...place }
   }
 

@@ -1,7 +1,13 @@
 import { TargetLost } from '../../model/errors.js'
 import type { NodeChoice } from '../../model/plan.js'
 import type { StateReport, StateUnavailable } from '../../model/state.js'
-import type { Scope, Session, Target, TargetFacts } from '../../model/target.js'
+import {
+  IN_PROCESS,
+  type Scope,
+  type Session,
+  type Target,
+  type TargetFacts,
+} from '../../model/target.js'
 import type { DuckDBTarget } from '../duckdb/duckdb-target.js'
 import {
   dropSchema,
@@ -34,7 +40,7 @@ export class DuckLakeTarget implements Target {
       name,
       version: `${version} with ducklake ${extensionVersion}`,
       profile: 'ducklake',
-      address: catalog.kind === 'file' ? 'in process' : catalog.target.facts.address,
+      address: catalog.kind === 'file' ? IN_PROCESS : catalog.target.facts.address,
       nodes,
     }
   }

@@ -1,4 +1,4 @@
-import type { Parameter } from '../../model/statement.js'
+import type { Parameter, Statement } from '../../model/statement.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { oidsOf } from '../../types/sql-types.js'
 import { readDuckBlob } from '../../values/postgres/scalar-readers.js'
@@ -34,6 +34,14 @@ export function wireParameter(
   const binary = format === 'binary' ? pgBinaryParameter(type, text) : undefined
   if (!binary || (binary.widened && !cast.has(n))) return textParameter(parameter)
   return { oid: binary.oid, text, bytes: binary.bytes ?? undefined }
+}
+
+/** Whether any parameter is sent with the OID 0, because the protocol has no type for it or the driver names none. */
+export function hasUndeclared({ sql, params, wire }: Statement): boolean {
+  const binding = { format: wire?.parameters ?? 'text', cast: castParameters(sql) } as const
+  return params.some(
+    (one, at) => wire?.declared?.[at] === '0' || wireParameter(one, at + 1, binding).oid === 0,
+  )
 }
 
 /** The numbers of the parameters that a statement casts: `$1::DATE`, `CAST($2 AS DATE)`. */

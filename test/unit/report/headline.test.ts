@@ -312,6 +312,12 @@ test.each([
     'extended protocol with a NULL parameter',
   ],
   [
+    { mismatch: 'crash' },
+    { text: 'SELECT $1', delivery: 'extended declared=0', hasUndeclared: true },
+    {},
+    'extended protocol with a parameter of undeclared type (OID 0)',
+  ],
+  [
     { mismatch: 'value', summary: '(0) became (not INTEGER: false)' },
     { text: 'SELECT xor(0, 0)' },
     { sighting: { types: ['INTEGER'], shows: 'INTEGER: a value became no value', uses: ['xor'] } },
