@@ -1,8 +1,9 @@
-import { causeOf } from '../model/diagnoses.js'
+import { causeOf, DIAGNOSES } from '../model/diagnoses.js'
 import { isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { wayText } from '../model/value-format.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
+import { isTakenForKeyword } from './attribution/keyword.js'
 import type { CaseDifference } from './differences.js'
 import {
   featuresOfCase,
@@ -57,7 +58,7 @@ const SAME_IN_A_ROW = 3
 /** What is known of a finding, also from the log of another process. */
 interface FoundCase extends Pick<Finding, 'id' | 'status' | 'case'> {
   readonly reduction?: { readonly minimal: boolean }
-  readonly attribution?: { readonly diagnosis?: string }
+  readonly attribution?: { readonly diagnosis?: string; readonly rewritten?: string }
   readonly write?: { readonly stepIndex: number }
 }
 
@@ -100,6 +101,7 @@ export class Causes {
     const forms = [formOf({ ...key, format: undefined }), formOf(key)]
     const found = this.find([key.kind, ...forms, ...symptoms], features)
     if (found !== undefined || isNarrow) return found
+    if (isTakenForKeyword(evidence, stepIndex)) return this.diagnosed(DIAGNOSES.keyword)
     // On a shared connection, the set-up of a session fails in the transaction of another.
     const answer = evidence.subject.records[stepIndex]?.outcomes[0]
     if (answer?.kind === 'unknown' && answer.isOpened === false)
@@ -152,17 +154,17 @@ export class Causes {
 
   /** A smallest case has nothing by chance. So of two, one with all features of the other has its cause. */
   private sameAs(traits: Traits): string | undefined {
-    const { finding, key, features, family, type, sent, computed, faults, write } = traits
+    const { finding, key, features, family, refusals, type, sent, computed, faults, write } = traits
     // A wrong count is not the cause of wrong rows, even where the number is the same.
     const symptoms = write && key.kind === 'affected-rows' ? [] : symptomsOf(key)
     const looks = [...symptoms, ...faults, ...errorsOf(key, features), sent || type]
     return (
       this.find(
-        [finding.id, ...looks, family, family && familyOf(key), computed],
+        [finding.id, ...looks, family, family && familyOf(key), ...refusals, computed],
         () => features,
       ) ??
       this.find([write?.look, write && ANY_WRITE], () => write?.features ?? NOTHING) ??
-      this.narrower(family, features)
+      this.narrower([family, ...refusals], features)
     )
   }
 
@@ -187,7 +189,9 @@ export class Causes {
       ) ??
       this.find([finding.attribution?.diagnosis === RIGHT_ROWS && COMPUTES_WRONG], featuresOfDigest)
     if (upstream !== undefined || !features.has(UNREDUCED)) return upstream
-    return this.lastLike(first) ?? this.fleeting(key)
+    const inLast = () => featuresOfCase(lastStepOf(plan))
+    const computed = this.find([key.kind === 'type' && COMPUTES_WRONG], inLast)
+    return computed ?? this.lastLike(first) ?? this.fleeting(key)
   }
 
   /** A cause with which concurrent clients may show this. */
@@ -201,8 +205,10 @@ export class Causes {
   }
 
   private explainByCase(id: string, traits: Traits, isOnlyBehind: boolean): void {
-    const { finding, key, features, needs, family, type, sent, computed, faults, write } = traits
+    const { finding, key, features, needs, type, sent, computed, faults, write } = traits
     const { plan } = finding.case
+    // A statement that fails says nothing of a case in which it succeeds and a later one fails.
+    const family = traits.refusals.length > 0 ? traits.refusals : [traits.family]
     const isFirst = id === finding.id
     this.explain(id, [
       finding.id,
@@ -215,7 +221,7 @@ export class Causes {
     if (isFirst) this.explain(id, [...faults, computed])
     if (!isOnlyBehind) {
       // How a type is sent says nothing of lost rows, or of the other columns of a row.
-      if (needs.size > 0) this.explain(id, sent ? [sent, type] : [family], needs)
+      if (needs.size > 0) this.explain(id, sent ? [sent, type] : family, needs)
       this.explain(id, errorsOf(key, needs))
       if (tellingIn(needs).length > 0) this.explain(id, [errorOf(key)], needs)
       const isOfTwo = finding.reduction?.minimal && !plan.clients && plan.sessions.length > 1
@@ -245,10 +251,10 @@ export class Causes {
   }
 
   /** An earlier cause that needed all of these features, and more. A single clause or type is too often there by chance. */
-  private narrower(look: Look, features: Features): string | undefined {
+  private narrower(looks: readonly Look[], features: Features): string | undefined {
     const telling = new Set(tellingIn(features))
     const isEnough = telling.size > 1 || [...telling].some((one) => OPERATION.test(one))
-    const rules = (look && isEnough && this.rules.get(look)) || []
+    const rules = isEnough ? this.rulesOf(looks) : []
     return rules.find(({ needs }) => !needs.has(UNREDUCED) && isAllIn(telling, needs))?.id
   }
 
@@ -274,9 +280,13 @@ export class Causes {
 
   /** `features` is only called where a rule needs some, because that reads the statements. */
   private find(looks: readonly Look[], features: () => Features): string | undefined {
-    const rules = looks.flatMap((look) => (look && this.rules.get(look)) || [])
+    const rules = this.rulesOf(looks)
     const there = rules.some(({ needs }) => needs.size > 0) ? features() : NOTHING
     return rules.find(({ needs }) => isAllIn(needs, there))?.id
+  }
+
+  private rulesOf(looks: readonly Look[]) {
+    return looks.flatMap((look) => (look && this.rules.get(look)) || [])
   }
 
   /** How many findings in a row with this look have had this cause. */
@@ -304,7 +314,8 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
   const { plan } = finding.case
   const features = featuresOf(finding)
   const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
-  const type = wrongTypeOf(key)
+  // The reference gives the same answer to a rewritten text, so nothing is wrong with how its type is sent.
+  const type = !finding.attribution?.rewritten && wrongTypeOf(key)
   const write = writeOf(finding)
   const isOnlyCount = key.kind === 'affected-rows' && !finding.write && !isFleeting(finding)
   const family = isOnlyCount ? `family: ${key.kind}` : familyOf(key)
@@ -312,6 +323,7 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
     ...{ finding, key, features, needs, type, write },
     // Where the statement does not matter, what it has in common with an earlier one does not either.
     family: (!isOfAnyStatement(key) || isFleeting(finding)) && family,
+    refusals: key.kind === 'outcome' ? refusalsOf(plan, needs) : [],
     // A server has separate code for each delivery of a type, so each may have its own fault.
     sent: type && isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
     computed: finding.reduction?.minimal === true && computedOf(key, needs),
@@ -321,6 +333,17 @@ function traitsOf(finding: FoundCase, key: DifferenceKey) {
       write?.kind === 'ROLLBACK' && 'an earlier ROLLBACK has no effect',
     ],
   }
+}
+
+/** The kinds of the statements in the step that fails, as far as the case needs them. */
+function refusalsOf(plan: Plan, needs: Features): readonly Look[] {
+  return [...featuresOfCase(lastStepOf(plan))]
+    .filter((one) => one.startsWith('statement:') && needs.has(one))
+    .map((one) => `fails at ${one}`)
+}
+
+function lastStepOf(plan: Plan): Plan {
+  return { ...plan, steps: plan.steps.slice(-1) }
 }
 
 /** The statements after a wrong write only read its rows, so their features say nothing of the cause. */

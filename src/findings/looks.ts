@@ -5,6 +5,7 @@ import { type Plan, statementsOf } from '../model/plan.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import { isOfOneValue } from '../sql/one-value.js'
 import { statementKind } from '../sql/statement-kind.js'
+import { waitsAtFlush } from '../targets/postgres-protocol/connection/script.js'
 import { UNSENT } from './attribution/votes.js'
 import { isSeveralInOne } from './identity/case-features.js'
 import {
@@ -31,16 +32,19 @@ export function symptomsOf(key: DifferenceKey): readonly Look[] {
 
 /**
  * Faults from which a smallest case may follow, although it looks different. An endpoint that leaves out statements of a text
- * answers anything after such a text. One that closes the connection at every error does so at its own errors, too.
+ * answers anything after such a text. One that closes the connection at every error, or holds errors back, does so at its own errors, too.
  * Binary in place of text is seldom UTF-8. Where earlier statements leave wrong rows or definitions, a later one fails or succeeds because of these.
  * An endpoint that converts each parameter to text may refuse binary ones for that reason.
  */
 export function upstreamOf(plan: Plan, key: DifferenceKey, isMinimal: boolean): readonly Look[] {
   const { kind, shows, change = '' } = key
   // `shows` has the first answer to a text, and `change` the last.
-  const mayFail = shows.includes(' done ') || change.startsWith('no error any more')
+  const mayFail =
+    kind === 'hang'
+      ? statementsOf(plan).slice(-1).some(waitsAtFlush)
+      : shows.includes(' done ') || change.startsWith('no error any more')
   return [
-    kind === 'crash' &&
+    isUnanswered({ mismatch: kind }) &&
       constantFault({
         kind,
         shows: mayFail ? shows.replace(/ where .*/, ' where error any was right') : shows,
@@ -139,9 +143,9 @@ export function divergenceOf({ kind, shows }: DifferenceKey): Look {
   return kind === 'nodes' && `nodes differ: ${shows}`
 }
 
-/** The error of the subject, whether rows or another error would have been right. */
-export function errorOf({ change = '' }: DifferenceKey): Look {
-  return /^an(?:other)? (error: .*)/.exec(change)?.[1]
+/** The error of the subject, whether rows or another error would have been right, also if the connection is closed after it. */
+export function errorOf({ kind, change = '', fault }: DifferenceKey): Look {
+  return kind === 'crash' ? fault : /^an(?:other)? (error: .*)/.exec(change)?.[1]
 }
 
 /** That error, with each feature that may lead to it. */

@@ -58,6 +58,6 @@ function addOne(
     causes.addSeen(id, key)
     return id
   }
-  const attribution = { diagnosis: event.diagnosis }
+  const attribution = { diagnosis: event.diagnosis, rewritten: event.rewritten }
   return causes.add({ id, status, case: smallest, reduction, attribution, write }, key, key)
 }

@@ -74,6 +74,8 @@ const WAYS: readonly Statement[] = [
   statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
   statement('SELECT 1; SELECT 2; SELECT 3', { delivery: 'pipeline' }),
   statement('SELECT 1; SELECT * FROM no_such_table; SELECT 2', { delivery: 'pipeline' }),
+  // A server that sends errors only at the Sync hangs at any statement that it refuses by mistake.
+  statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
   statement('SELECT 4'),
 ]
 

@@ -1,8 +1,6 @@
 import { DIAGNOSES } from '../../model/diagnoses.js'
 import type { Evidence, History, StepRecord } from '../../model/history.js'
 import { statementsOf } from '../../model/plan.js'
-import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
 import { type CaseDifference, differencesIn } from '../differences.js'
@@ -18,6 +16,7 @@ import {
   snapshotAtBegin,
   withoutEffect,
 } from './hypotheses.js'
+import { isTakenForKeyword } from './keyword.js'
 import { olderTransaction } from './older-transaction.js'
 import { changedParameters } from './parameters.js'
 import { serverFaultsIn, valuesOf } from './server-faults.js'
@@ -31,7 +30,7 @@ export async function diagnosisOf(
 ): Promise<string | undefined> {
   const { evidence } = found.trial
   if (isAbsent(sides.reference.facts) || evidence.concurrent) return undefined
-  if (isTakenForKeyword(evidence)) return DIAGNOSES.keyword
+  if (evidence.plan.steps.some((_, at) => isTakenForKeyword(evidence, at))) return DIAGNOSES.keyword
   if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
   if (isInherited(evidence)) return DIAGNOSES.inherited
   return imitatedFault(found, sides, { settings, isExplained })
@@ -106,21 +105,6 @@ export async function errorByOtherClient(
   )
   return isRefusal && beside !== alone && hasSameError(history, found) ? beside : undefined
 }
-
-/** A server that searches the text for `begin` finds it in DuckLake's column `begin_snapshot`, and says so in the command tag. */
-function isTakenForKeyword({ plan, subject }: Evidence): boolean {
-  return plan.steps.some((step, at) => {
-    const answer = subject.records[at]?.outcomes[0]
-    if (step.kind !== 'statement' || answer?.kind !== 'done') return false
-    const [{ sql }, { tag = '' }] = [step.statement, answer]
-    const isCommand = splitStatements(sql).some(({ text }) =>
-      OF_TRANSACTION.test(statementKind(text)),
-    )
-    return !isCommand && OF_TRANSACTION.test(tag) && sql.toUpperCase().includes(tag)
-  })
-}
-
-const OF_TRANSACTION = /^(?:BEGIN|COMMIT|ROLLBACK)$/
 
 /** Every session begins with a SET search_path, which is in no plan. */
 function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {

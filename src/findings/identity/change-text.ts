@@ -45,7 +45,7 @@ const OWN_NAMES =
   /\bFunction with name |\bconfiguration parameter |\bType with name |\bNo function matches /
 
 /** The first sentence of an error, without the expressions and names that belong to one statement. */
-function messageText(message: string): string {
+export function messageText(message: string): string {
   const [line = ''] = message.trim().split('\n', 1)
   const [sentence = ''] = line.split(/(?<=[^.])\. /, 1)
   // What DuckDB itself no longer has is a cause by its name. Tables and columns are the user's.

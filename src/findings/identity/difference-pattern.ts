@@ -23,6 +23,7 @@ import {
 import { END_LOST, valueDifferenceOf } from '../../values/compare/value-difference.js'
 import { unreadable } from '../../values/postgres/column-reader.js'
 import { textReader } from '../../values/postgres/from-pg-text.js'
+import { messageText } from './change-text.js'
 import { evidenceOf } from './seen-in.js'
 import { sizeLimit } from './size-limit.js'
 
@@ -81,12 +82,28 @@ export function differencePattern(
       return plain(`${lastLine(mismatch.reference)} became ${lastLine(mismatch.subject)}`)
     case 'error-class':
       return wrongClass(evidence, mismatch)
-    case 'outcome':
     case 'crash':
+      return { ...otherAnswer(evidence, mismatch), ...errorBefore(evidence, mismatch) }
+    case 'outcome':
     case 'hang':
     case 'order':
-      return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
+      return otherAnswer(evidence, mismatch)
   }
+}
+
+function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
+  return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
+}
+
+/** A server that does not catch an exception may still send its text before it closes the connection. */
+function errorBefore(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
+  const [, said] =
+    answersAt(evidence, mismatch).find(
+      ([ours, theirs]) => theirs?.kind === 'error' && ours?.kind !== 'error',
+    ) ?? []
+  return said?.kind === 'error'
+    ? { fault: `closes after: ${plain(messageText(said.message)).how}` }
+    : {}
 }
 
 /** What `acknowledged-writes` says of a RETURNING that is answered with a tag alone. */

@@ -202,6 +202,33 @@ test('an endpoint that closes the connection at errors does so at its own, and m
   ).toEqual([0, 0, 2])
 })
 
+test('an endpoint that holds errors back does so at its own, and may still hang where no Flush is sent', () => {
+  const silent = (right: string) =>
+    ({ kind: 'hang', shows: `unknown timeout where ${right} was right` }) as const
+  expect(
+    causesOf(
+      ['-- @delivery extended messages=PDHBE\nSELECT 0 FROM none;', silent('error catalog')],
+      ["-- @delivery extended fetch=2\nSELECT '0'::BIT;", silent('rows')],
+      [`${TABLE}\n-- @delivery extended\nCOPY t FROM STDIN;`, silent('done')],
+      [`${TABLE}\n-- @delivery extended\nCHECKPOINT;`, silent('done')],
+    ),
+  ).toEqual([0, 0, 0, 3])
+})
+
+test('a statement that fails does not explain an error after it has succeeded', () => {
+  const error = { kind: 'outcome' } as const
+  const texts = ['SET a = 0;', `${TABLE} SET b = 0;`, 'SET c = 0; BEGIN;']
+  expect(causesOf(...texts.map((text) => [text, error] as const))).toEqual([0, 0, 2])
+})
+
+test('a wrong type in a case that was not reduced goes with a wrong function of its last statement', () => {
+  const wide = (call: string) =>
+    [`${TABLE} SELECT xor(1, 1); SELECT ${call}, abs(c) FROM t;`, { kind: 'type' }, false] as const
+  const wrong = ['SELECT xor(0, 0);', { uses: ['xor'] }] as const
+  expect(causesOf(wrong, wide('xor(c, c)'))).toEqual([0, 0])
+  expect(causesOf(wrong, wide('sign(c)'))).toEqual([0, 1])
+})
+
 test('a text whose last statement fails closes the connection as any error does, although statements are left out, too', () => {
   const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;`
   const shows = 'unknown connection-lost where rows was right'

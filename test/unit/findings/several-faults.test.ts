@@ -694,14 +694,14 @@ BEGIN; ${insert} ${insert} COMMIT;`
   expect(commitProtocol.judge({ ...evidence, subject }, duckdb).kind).toBe('agree')
 })
 
-test('a server that finds BEGIN and COMMIT inside of names has one fault', async () => {
+test('a server that finds BEGIN and COMMIT inside of names has one fault, which is looked into once', async () => {
   const text = 'CREATE TABLE t (begin_snapshot INTEGER); CREATE TABLE u (commit_message VARCHAR);'
-  const { causes, diagnoses } = await lookedInto(text, (sql, outcome) => {
+  const { causes, diagnoses, explained } = await lookedInto(text, (sql, outcome) => {
     const [tag] = /BEGIN|COMMIT/.exec(sql.toUpperCase()) ?? []
     return tag && outcome.kind === 'done' ? { ...outcome, tag } : undefined
   })
-  expect(diagnoses).toEqual(Array(2).fill('a keyword inside a statement is taken for its command'))
-  expect(causes).toBe(1)
+  expect(diagnoses).toEqual(['a keyword inside a statement is taken for its command'])
+  expect([causes, explained.length]).toEqual([1, 1])
 })
 
 test('a needless result set after each of many writes is not judged once for each, and hides nothing', async () => {

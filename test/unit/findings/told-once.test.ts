@@ -395,3 +395,36 @@ SELECT c FROM t;`
   )
   expect([cases.length, causes]).toEqual([2, 1])
 })
+
+test.each([
+  ['day is out of range: 1', 1],
+  ['index out of range', 2],
+])(
+  'connections that are closed after an error, the second after %j, have %i causes',
+  async (second, count) => {
+    const text = `
+CREATE TABLE t (c INTEGER);
+-- @delivery extended
+-- @params TINYINT '0'
+SELECT $1;
+-- @delivery extended
+-- @params UTINYINT '0'
+INSERT INTO t VALUES ($1);`
+    const messages: Record<string, string> = { TINYINT: 'day is out of range: 0', UTINYINT: second }
+    const open: Target['open'] = async (...where) => {
+      const session = await two.honest.open(...where)
+      const send: Session['send'] = async (sent, limits) => {
+        const message = messages[sent.params[0]?.type ?? '']
+        if (message === undefined) return session.send(sent, limits)
+        const lost = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
+        return {
+          outcomes: [{ kind: 'error', errorClass: 'other', message }, lost],
+          status: undefined,
+        }
+      }
+      return { send, cancel: () => session.cancel(), close: () => session.close() }
+    }
+    const closing = { ...lyingTarget(two.honest, HONEST), open }
+    expect((await lookedInto(text, HONEST, closing)).causes).toBe(count)
+  },
+)

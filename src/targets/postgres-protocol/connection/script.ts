@@ -1,6 +1,6 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import type { Column, Notice, Outcome, TransactionStatus } from '../../../model/outcome.js'
-import type { Delivery, WireForm } from '../../../model/statement.js'
+import type { Delivery, Statement, WireForm } from '../../../model/statement.js'
 import { asksForCopyData } from '../../../sql/copy-from-stdin.js'
 import { parametersOf } from '../../../sql/parameters.js'
 import { splitStatements } from '../../../sql/split.js'
@@ -84,6 +84,12 @@ export function keepingPortal(statement: WireStatement): WireStatement {
   const { wire } = statement
   const messages = wire?.messages?.replaceAll(/(?<=B.*)S/g, 'H')
   return messages === wire?.messages ? statement : { ...statement, wire: { ...wire, messages } }
+}
+
+/** Whether the client sends a Flush for this statement, and waits for answers before its Sync. */
+export function waitsAtFlush({ sql, delivery, wire }: Statement): boolean {
+  if (delivery === 'simple' || delivery === 'copy') return false
+  return wire?.fetchRows !== undefined || !!wire?.messages?.includes('H') || asksForCopyData(sql)
 }
 
 /** What stands behind a COPY FROM STDIN, or where a driver waits, is held back. */
