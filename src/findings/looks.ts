@@ -27,7 +27,13 @@ export type Look = string | undefined | false
 export function symptomsOf(key: DifferenceKey): readonly Look[] {
   const alone = { ...key, shows: key.shows.replace(/(?: in [A-Z]+)+(?=:)|(?<=^\S+) after .*/, '') }
   const both = [key, alone].flatMap((one) => [symptomOf(one), mannerOf(one)])
-  return [...both, alwaysOf(key), silenceOf(key)]
+  return [...both, alwaysOf(key), alwaysOf(asUndue(key)), silenceOf(key)]
+}
+
+/** An error that comes in place of rows also comes in place of other errors. */
+function asUndue(key: DifferenceKey): DifferenceKey {
+  const change = key.change?.replace(/^another error/, 'an error')
+  return key.kind === 'error-class' ? { ...key, kind: 'outcome', change } : key
 }
 
 /**

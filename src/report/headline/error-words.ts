@@ -8,10 +8,14 @@ function messageOf(error: string): string {
   return error.replace(/^error (?:[^:]*: )?/, '')
 }
 
+const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
+
 export function outcomeText(finding: Headlined): string {
   const { mismatch } = finding
+  // The reference imitates these options, some of which DuckDB itself lacks.
+  const whose = COPY_OPTIONS.test(statementOf(finding)) ? ", whose options are PostgreSQL's" : ''
   if (mismatch.subject.startsWith('error '))
-    return `an error comes${during(finding)}: ${messageOf(mismatch.subject)}`
+    return `an error comes${during(finding)}${whose}: ${messageOf(mismatch.subject)}`
   if (mismatch.reference.startsWith('error '))
     return `no error comes${atStatement(finding)}, where this one is due: ${messageOf(mismatch.reference)}`
   return `${mismatch.summary}: ${statementOf(finding) || 'a statement'}`

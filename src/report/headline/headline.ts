@@ -76,11 +76,10 @@ export function headlineOf(asLogged: Headlined): string {
   return clipped + rewriteOf(finding) + reachOf(finding, said)
 }
 
-/** A driver chooses its messages by the statement, for example by its parameters. The reduction keeps the messages and changes the statement. */
+/** It does not say that the client suffers: one may ignore the error, or send other messages for the reduced statement. */
 function driverOf(finding: Headlined): string | undefined {
-  const { driver, delivery } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
-  const where = delivery?.includes('messages=') ? ' wherever it sends these messages' : ''
-  return driver && `${driver} is affected${where}`
+  const { driver } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
+  return driver && `in a session like that of the client ${driver}`
 }
 
 /** If standalone DuckDB differs under other settings, the fault is in DuckDB and not in the server. */

@@ -56,13 +56,14 @@ export function atStatement(finding: Headlined, isAtEnd = false): string {
   const text = statementOf(finding)
   // A query that only reads a table shows what has happened before it.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
-  // So does an error whose smallest case needs a transaction, a setting or a cancel request.
+  // So does an error whose smallest case needs a transaction, a setting, an earlier error or a cancel request.
   const isLater =
     ['outcome', 'error-class'].includes(finding.mismatch.mismatch) &&
     finding.reduced?.minimal &&
-    finding.steps?.some(
-      ({ text }) => /^(?:BEGIN|SET)\b/.test(statementKind(text)) || OF_SESSION.test(text),
-    )
+    (isAfterError(finding) ||
+      finding.steps?.some(
+        ({ text }) => /^(?:BEGIN|SET)\b/.test(statementKind(text)) || OF_SESSION.test(text),
+      ))
   const before = (isPlain || isLater) && historyOf(finding)
   const after = before && before !== text ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
   const { length } = finding.reduced?.minimal ? splitStatements(text) : []
@@ -106,17 +107,21 @@ function isRepeated({ steps = [], mismatch: { stepIndex = 0 }, reduced }: Headli
 const OF_SESSION = /^-- (\w+ session \S+)$/
 
 /** The statement before the mismatch. Where that is the opening of a session, the kinds of all steps but those that create. */
-function historyOf({ steps = [], mismatch }: Headlined): string | undefined {
+function historyOf(finding: Headlined): string | undefined {
+  const { steps = [], mismatch } = finding
   const before = steps.slice(0, mismatch.stepIndex ?? 0).map(sentText)
   const last = before.at(-1)
-  if (steps[before.length - 1]?.reference.startsWith('error '))
-    return `a failed ${statementKind(last ?? '')}`
+  if (isAfterError(finding)) return `a failed ${statementKind(last ?? '')}`
   // The reduction puts `SELECT 0` in place of a simple query whose text does not matter.
   if (last === 'SELECT 0' && !steps[before.length - 1]?.delivery) return 'a simple query'
   if (last === undefined || statementKind(last) === 'SELECT') return undefined
   if (!OF_SESSION.test(last)) return last
   const kinds = before.map((text) => OF_SESSION.exec(text)?.[1] ?? statementKind(text))
   return kinds.filter((kind) => !kind.startsWith('CREATE')).join(', ')
+}
+
+function isAfterError({ steps = [], mismatch: { stepIndex = 0 } }: Headlined): boolean {
+  return steps[stepIndex - 1]?.reference.startsWith('error ') === true
 }
 
 export function stepOf({ mismatch, steps = [] }: Headlined): EventStep | undefined {

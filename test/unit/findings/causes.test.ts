@@ -215,6 +215,13 @@ test('an endpoint that holds errors back does so at its own, and may still hang 
   ).toEqual([0, 0, 0, 3])
 })
 
+test('an error without a name in it is one cause, in place of rows and of another error', () => {
+  const undue = ['COMMIT;', { kind: 'outcome', change: 'an error: it is aborted' }] as const
+  const other = (message: string) =>
+    ['DROP TABLE t;', { kind: 'error-class', change: `another error: ${message}` }] as const
+  expect(causesOf(undue, other('it is aborted'), other('it is full'))).toEqual([0, 0, 2])
+})
+
 test('a statement that fails does not explain an error after it has succeeded', () => {
   const error = { kind: 'outcome' } as const
   const texts = ['SET a = 0;', `${TABLE} SET b = 0;`, 'SET c = 0; BEGIN;']

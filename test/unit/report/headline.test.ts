@@ -45,7 +45,7 @@ test('a lost connection names the statement and the way in which it was sent', (
 test('a finding of a driver names what the driver has sent', () => {
   const step = { driver: 'pgx 5', text: "SELECT 1\n-- in PostgreSQL's words:\nDISCARD ALL" }
   expect(headline({ mismatch: 'outcome', subject: 'error parser' }, step)).toBe(
-    'pgx 5 is affected: an error comes at DISCARD ALL: parser',
+    'in a session like that of the client pgx 5: an error comes at DISCARD ALL: parser',
   )
 })
 
@@ -75,7 +75,7 @@ test('another class of error is reported with its statement and its message', ()
 test('the empty statement of a driver is named', () => {
   const step = { driver: 'HikariCP 6', text: "SELECT 1\n-- in PostgreSQL's words:\n" }
   expect(headline({ mismatch: 'outcome', subject: 'error other' }, step)).toBe(
-    'HikariCP 6 is affected: an error comes at an empty statement: other',
+    'in a session like that of the client HikariCP 6: an error comes at an empty statement: other',
   )
 })
 
@@ -346,8 +346,15 @@ test.each([
   },
 )
 
-test('an error in a transaction names the failure before it', () => {
-  const steps = ['BEGIN', 'INSERT INTO t VALUES (NULL)', 'ROLLBACK'].map((text, at) => ({
+test('a refused option of COPY FROM STDIN is not said to work in DuckDB', () => {
+  const mismatch = { mismatch: 'outcome', subject: 'error parser: no' } as const
+  expect(headline(mismatch, { text: 'COPY t FROM STDIN CSV FORCE NULL c' })).toBe(
+    "an error comes at COPY t FROM STDIN CSV FORCE NULL c, whose options are PostgreSQL's: no",
+  )
+})
+
+test.each(['BEGIN', 'CHECKPOINT'])('an error after %s names the failure before it', (first) => {
+  const steps = [first, 'INSERT INTO t VALUES (NULL)', 'ROLLBACK'].map((text, at) => ({
     session: 'a',
     text,
     reference: at === 1 ? 'error constraint' : 'done',
@@ -779,7 +786,7 @@ test('the text that the server has made of a statement stands behind a long erro
 test('a driver is not said to send its messages for the smallest statement', () => {
   const step = { driver: 'pgx 5', text: 'SELECT 1', delivery: 'extended messages=PHBE' }
   expect(headline({ mismatch: 'hang' }, step)).toBe(
-    'pgx 5 is affected wherever it sends these messages: no answer comes at SELECT 1 in the extended protocol with the messages Parse, Flush, Bind, Execute',
+    'in a session like that of the client pgx 5: no answer comes at SELECT 1 in the extended protocol with the messages Parse, Flush, Bind, Execute',
   )
 })
 
