@@ -22,6 +22,7 @@ import {
   verdictOf,
   waitsForAnother,
 } from '../../src/building-blocks.js'
+import { statementAt } from '../../src/model/plan.js'
 import { AffectedObjects } from './affected-objects.js'
 
 const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
@@ -199,8 +200,7 @@ function missingAnswers({ outcomes: right }: StepRecord, subject: StepRecord) {
 
 /** A check of another oracle is left to that oracle; otherwise the same difference would be found twice. */
 function askedByAnother({ plan }: Evidence, stepIndex: number): Ignored | undefined {
-  const step = plan.steps[stepIndex]
-  const question = step?.kind === 'statement' ? questionIn(step.statement.sql) : undefined
+  const question = questionIn(statementAt(plan, stepIndex)?.sql ?? '')
   if (!question) return undefined
   const because = `the oracle ${question.oracle} judges it`
   return { what: `the answer to the question ${question.rule}`, because }
@@ -208,16 +208,15 @@ function askedByAnother({ plan }: Evidence, stepIndex: number): Ignored | undefi
 
 /** A cancelled query must end with an error. One that ends without its row is taken for complete by the client. */
 function cutByCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict | undefined {
-  const step = plan.steps[stepIndex]
-  if (step?.kind !== 'statement' || step.statement.wire?.cancelAfterMs === undefined)
-    return undefined
+  const sent = statementAt(plan, stepIndex)
+  if (sent?.wire?.cancelAfterMs === undefined) return undefined
   const [reference, subject] = [
     sides.reference.records[stepIndex],
     sides.subject.records[stepIndex],
   ]
   const [answer, ...others] = subject?.outcomes ?? []
   const isEmpty = answer?.kind === 'rows' && answer.rows.length === 0 && others.length === 0
-  const isCut = reference && isInterrupted(reference) && isEmpty && hasOneRow(step.statement.sql)
+  const isCut = reference && isInterrupted(reference) && isEmpty && hasOneRow(sent.sql)
   if (!isCut) return undefined
   return {
     kind: 'mismatch',
@@ -235,8 +234,7 @@ const CANCEL_ARRIVES_MS = 250
 
 /** A statement may end before its cancel request arrives. Both ends are right, but later steps may then differ. */
 function raceWithCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict | undefined {
-  const step = plan.steps[stepIndex]
-  const afterMs = step?.kind === 'statement' ? step.statement.wire?.cancelAfterMs : undefined
+  const afterMs = statementAt(plan, stepIndex)?.wire?.cancelAfterMs
   const records = [sides.reference.records[stepIndex], sides.subject.records[stepIndex]]
   const ended = records.find((record) => record && hasSucceeded(record))
   const isCut = records.some((record) => record && isInterrupted(record))

@@ -1,7 +1,7 @@
 import type { LostConnection } from '../execute/execute.js'
 import { clipLine } from '../model/clip.js'
 import type { Evidence } from '../model/history.js'
-import type { CaseId, Step } from '../model/plan.js'
+import { type CaseId, type Step, statementAt } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
 import { kindOfText, waysOf } from '../report/findings.js'
 import type { Sides } from '../trial/trial.js'
@@ -90,8 +90,7 @@ export class FindingsLog implements FindingsRecord {
     const { key, mismatch } = difference
     // What the endpoint does in any statement is known again without its answers.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
-    const step = difference.evidence.plan.steps[mismatch.stepIndex ?? -1]
-    const { sql, postgres } = step?.kind === 'statement' ? step.statement : {}
+    const { sql, postgres } = statementAt(difference.evidence.plan, mismatch.stepIndex) ?? {}
     // Only the profile knows which of two texts the subject was sent.
     const at = postgres === undefined ? kindOfText(sql) : undefined
     const how = isConsequence ? {} : { shows: waysOf(key), at }

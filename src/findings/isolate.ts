@@ -1,3 +1,4 @@
+import { statementAt } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
 import { isRead } from '../sql/statement-kind.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
@@ -52,7 +53,7 @@ function allBut(
   { oracle, mismatch: { stepIndex = -1 } }: CaseDifference,
   { evidence: { plan } }: Trial,
 ): Set<number> {
-  const all = plan.steps.map((step) => (step.kind === 'statement' ? step.statement : undefined))
+  const all = plan.steps.map((_, at) => statementAt(plan, at))
   const { sql, same } = all[stepIndex] ?? {}
   const gone = new Set(sql && isRead(sql) && !plan.clients ? all.keys() : [])
   if (same && oracle.judgesSubjectAlone) gone.delete(all.findIndex((one) => one?.same === same))

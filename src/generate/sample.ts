@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { Plan, Step } from '../model/plan.js'
+import { mapStatements, type Plan } from '../model/plan.js'
 import type { Statement, WireForm } from '../model/statement.js'
 import type { Workload, WorkloadContext } from '../model/workload.js'
 import { splitStatements } from '../sql/split.js'
@@ -37,11 +37,10 @@ const PAGES = [2, 7, 30] as const
 
 /** Sends about half of the statements in other ways with the same meaning, unless their workload has chosen one. */
 export function varyProtocol(plan: Plan, supports: WorkloadContext['supports'], dice: Dice): Plan {
-  const steps = plan.steps.map((step): Step => {
-    if (step.kind !== 'statement' || !isEligible(step.statement) || dice.chance(1, 2)) return step
-    return { ...step, statement: otherwise(step.statement, supports, dice) }
-  })
-  return { ...plan, steps }
+  return mapStatements(
+    plan,
+    (one) => isEligible(one) && !dice.chance(1, 2) && otherwise(one, supports, dice),
+  )
 }
 
 function isEligible({ wire, same, delivery }: Statement): boolean {

@@ -86,6 +86,24 @@ export function statementsOf(plan: Plan): readonly Statement[] {
   return plan.steps.flatMap((step) => (step.kind === 'statement' ? [step.statement] : []))
 }
 
+/** Undefined for no step, and for one that only opens, closes or cancels. */
+export function statementAt({ steps }: Plan, stepIndex = -1): Statement | undefined {
+  const step = steps[stepIndex]
+  return step?.kind === 'statement' ? step.statement : undefined
+}
+
+/** Each step keeps its index. Where `change` gives nothing, it stays the same object. */
+export function mapStatements(
+  plan: Plan,
+  change: (statement: Statement, stepIndex: number) => Statement | false | undefined,
+): Plan {
+  const steps = plan.steps.map((step, at) => {
+    const statement = step.kind === 'statement' && change(step.statement, at)
+    return statement ? { ...step, statement } : step
+  })
+  return { ...plan, steps }
+}
+
 export function aloneIn({ sessions }: Plan, session: string, statement: Statement): Plan {
   return {
     sessions: sessions.filter(({ name }) => name === session),

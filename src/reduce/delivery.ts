@@ -1,4 +1,10 @@
-import type { Plan, SessionSpec, Step } from '../model/plan.js'
+import {
+  mapStatements,
+  type Plan,
+  type SessionSpec,
+  type Step,
+  statementAt,
+} from '../model/plan.js'
 import {
   type Delivery,
   statement as plainStatement,
@@ -31,10 +37,7 @@ export async function simplifyDelivery(search: Search): Promise<void> {
 export async function simplifyBetween(search: Search): Promise<void> {
   for (let index = 1; index < search.plan.steps.length - 1; index += 1) {
     const { plan } = search
-    const [before, own, after] = [-1, 0, 1].map((by) => {
-      const step = plan.steps[index + by]
-      return step?.kind === 'statement' ? step.statement.delivery : undefined
-    })
+    const [before, own, after] = [-1, 0, 1].map((by) => statementAt(plan, index + by)?.delivery)
     if (own !== 'simple' || !before || !after || before === own || after === own) continue
     await search.attempt(changed(plan, [index], () => plainStatement('SELECT 0')))
   }
@@ -105,13 +108,7 @@ function changedBy({ sessions, steps }: Plan, change: Change): readonly number[]
 
 function changed(plan: Plan, indices: readonly number[], change: Change): Plan {
   const chosen = new Set(indices)
-  const steps = plan.steps.map(
-    (step, index): Step =>
-      step.kind === 'statement' && chosen.has(index)
-        ? { ...step, statement: change(step.statement) }
-        : step,
-  )
-  return { ...plan, steps }
+  return mapStatements(plan, (one, index) => chosen.has(index) && change(one))
 }
 
 function asSimple(statement: Statement): Statement {

@@ -3,7 +3,7 @@ import { compareOutcomes } from '../judge/compare-outcomes.js'
 import { determinedBy } from '../judge/determined/determine.js'
 import type { Check, CheckRecord } from '../model/check.js'
 import type { Evidence, History, StepRecord } from '../model/history.js'
-import type { Plan, Step } from '../model/plan.js'
+import { mapStatements, type Plan, type Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { isAbsent } from '../targets/absent.js'
 
@@ -69,12 +69,8 @@ function lostCommits({ plan, subject: { records } }: Evidence): readonly number[
 
 /** The plan with a ROLLBACK in place of a COMMIT. */
 function withoutCommit(plan: Plan, stepIndex: number): Plan {
-  const steps = plan.steps.map((step, index): Step => {
-    if (index !== stepIndex || step.kind !== 'statement') return step
-    const statement = { ...step.statement, sql: 'ROLLBACK', postgres: undefined, expect: undefined }
-    return { ...step, statement }
-  })
-  return { ...plan, steps }
+  const rollback = { sql: 'ROLLBACK', postgres: undefined, expect: undefined }
+  return mapStatements(plan, (one, index) => index === stepIndex && { ...one, ...rollback })
 }
 
 /** The subject's history, with the reference's answers where the answer was lost. */

@@ -2,7 +2,7 @@ import type { CaseInParts } from '../../findings/rest-of-case.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
 import { isSuccess } from '../../model/outcome.js'
-import type { CaseId } from '../../model/plan.js'
+import { type CaseId, statementAt } from '../../model/plan.js'
 import { addUp } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -125,8 +125,7 @@ export function failuresOf(
   if (isAbsent(reference.target)) return []
   const counts = new Map<string, number>()
   for (const { stepIndex, outcomes } of reference.records) {
-    const step = plan.steps[stepIndex]
-    const isMeant = step?.kind === 'statement' && (step.statement.expect ?? 'ok') !== 'ok'
+    const isMeant = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
     if (isMeant || steps?.has(stepIndex) === false) continue
     for (const [index, outcome] of outcomes.entries()) {
       if (outcome.kind !== 'error' || !NEVER_EXECUTED.has(outcome.errorClass)) continue

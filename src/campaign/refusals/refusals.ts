@@ -2,7 +2,7 @@ import { classesOf, isRefusalOfGood, isSentAsRefusal } from '../../judge/error-c
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
-import type { Plan, Step } from '../../model/plan.js'
+import { type Plan, type Step, statementAt } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
 import type { Delivery } from '../../model/statement.js'
 import { asSimpleQueries } from '../../reduce/delivery.js'
@@ -121,7 +121,8 @@ export class Refusals {
   private countLosses({ plan, subject }: Evidence, needs: readonly ReadonlySet<string>[]): void {
     for (const { stepIndex, outcomes, isReopened = false } of subject.records) {
       if (!outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')) continue
-      this.countLost(plan.steps[stepIndex], needs[stepIndex], isReopened)
+      const { delivery = 'simple' } = statementAt(plan, stepIndex) ?? {}
+      if (delivery !== 'simple') this.countLost(delivery, isReopened, needs[stepIndex])
       if (!isReopened) return
     }
   }
@@ -130,13 +131,7 @@ export class Refusals {
    * Gives up a delivery that never works, or whose lost connections cost the rest of their cases. It is given up only for statements like
    * the lost ones, so that a server that hangs at a Flush still has the rest of its extended protocol tested.
    */
-  private countLost(
-    step: Step | undefined,
-    all: ReadonlySet<string> | undefined,
-    isReopened: boolean,
-  ): void {
-    if (step?.kind !== 'statement' || step.statement.delivery === 'simple') return
-    const { delivery } = step.statement
+  private countLost(delivery: Delivery, isReopened: boolean, all?: ReadonlySet<string>): void {
     const forms = formsOf(delivery).filter(([need]) => all?.has(need))
     const needs = [`delivery:${delivery}`, ...forms.map(([need]) => need)]
     if (isReopened && needs.every((need) => this.known.has(need))) return
@@ -264,8 +259,7 @@ export function isCleanRefusalAt(evidence: Evidence, stepIndex: number): boolean
  */
 function refusedAt({ plan, reference, subject }: Evidence, stepIndex: number): Outcome | undefined {
   const ours = reference.records[stepIndex]?.outcomes
-  const step = plan.steps[stepIndex]
-  const isMeant = step?.kind === 'statement' && (step.statement.expect ?? 'ok') !== 'ok'
+  const isMeant = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
   if (!ours?.every(isSuccess) || (ours.length === 0 && isMeant)) return undefined
   const last = subject.records[stepIndex]?.outcomes.at(-1)
   return last && !isSuccess(last) ? last : undefined

@@ -2,7 +2,13 @@ import type { ExecutionObserver } from '../../execute/execute.js'
 import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, statusBefore } from '../../model/history.js'
-import { type Plan, planOfSessions, planOfStatements, statementsOf } from '../../model/plan.js'
+import {
+  mapStatements,
+  type Plan,
+  planOfSessions,
+  planOfStatements,
+  statementsOf,
+} from '../../model/plan.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
@@ -37,12 +43,11 @@ export function besideOlderTransaction(
 
 /** DuckDB takes the snapshot at the first statement that reads a database. A server may send one of its own with BEGIN. */
 export function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
-  const steps = plan.steps.map((step) => {
-    if (step.kind !== 'statement' || statementKind(step.statement.sql) !== 'BEGIN') return step
-    return { ...step, statement: statement(`${step.statement.sql}\n; FROM duckdb_tables()`) }
-  })
-  const isTried = plan.sessions.length > 1 && steps.some((step, at) => step !== plan.steps[at])
-  return isTried ? [{ diagnosis: DIAGNOSES.earlySnapshot, plan: { ...plan, steps } }] : []
+  const isBegin = ({ sql }: Statement) => statementKind(sql) === 'BEGIN'
+  if (plan.sessions.length < 2 || !statementsOf(plan).some(isBegin)) return []
+  const reading = (one: Statement) =>
+    isBegin(one) && statement(`${one.sql}\n; FROM duckdb_tables()`)
+  return [{ diagnosis: DIAGNOSES.earlySnapshot, plan: mapStatements(plan, reading) }]
 }
 
 export function committingAtClose({ plan, subject }: Evidence): readonly Hypothesis[] {

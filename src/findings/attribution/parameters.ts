@@ -1,5 +1,5 @@
 import { DIAGNOSES } from '../../model/diagnoses.js'
-import { type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
+import { mapStatements, type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
 import { type Parameter, type Statement, statement } from '../../model/statement.js'
 import type { Sides, TrialSettings } from '../../trial/trial.js'
 import type { Hypothesis } from './hypotheses.js'
@@ -35,12 +35,8 @@ export async function changedParameters(
   for (const [diagnosis, changeOf] of Object.entries(CHANGES).filter(([one]) => isTried(one))) {
     const change = await changeOf(plan, place)
     if (!statementsOf(plan).some((sent) => sent.params.some((one) => change(one, sent)))) continue
-    const steps = plan.steps.map((step) => {
-      if (step.kind !== 'statement') return step
-      const params = step.statement.params.map((one) => change(one, step.statement) || one)
-      return { ...step, statement: { ...step.statement, params } }
-    })
-    all.push({ diagnosis, plan: { ...plan, steps } })
+    const paramsOf = (sent: Statement) => sent.params.map((one) => change(one, sent) || one)
+    all.push({ diagnosis, plan: mapStatements(plan, (one) => ({ ...one, params: paramsOf(one) })) })
   }
   return all
 }

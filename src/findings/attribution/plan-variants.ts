@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../../model/plan.js'
+import { mapStatements, type Plan } from '../../model/plan.js'
 import type { Capability, Profile } from '../../model/profile.js'
 import type { Comparison, Statement, WireForm } from '../../model/statement.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
@@ -35,22 +35,20 @@ export function otherDeliveries(plan: Plan, profile: Profile): readonly PlanVari
   const ways = WAYS.filter(({ needs }) => needs === undefined || profile.capabilities.has(needs))
   const known = new Set([JSON.stringify(plan.steps)])
   return ways.flatMap((way) => {
-    const steps = plan.steps.map((step) => sentAs(step, way))
-    const text = JSON.stringify(steps)
+    const variant = mapStatements(plan, (one) => sentAs(one, way))
+    const text = JSON.stringify(variant.steps)
     if (known.has(text)) return []
     known.add(text)
-    return [{ what: way.what, plan: { ...plan, steps } }]
+    return [{ what: way.what, plan: variant }]
   })
 }
 
 /** Keeps a delivery that the step tests: several statements in one text, cancel requests, abandoned portals. */
-function sentAs(step: Step, { delivery, wire }: Way): Step {
-  if (step.kind !== 'statement') return step
-  const { statement } = step
+function sentAs(statement: Statement, { delivery, wire }: Way): Statement | undefined {
   const { describeOnly, abandon, cancelAfterMs } = statement.wire ?? {}
   const isSpecial = describeOnly || abandon || cancelAfterMs !== undefined
-  if (isSpecial || splitStatements(statement.sql).length > 1) return step
-  return { ...step, statement: { ...statement, delivery, wire } }
+  if (isSpecial || splitStatements(statement.sql).length > 1) return undefined
+  return { ...statement, delivery, wire }
 }
 
 /** The statement with the mismatch as a subquery: unchanged, and with its values converted to text. */

@@ -1,8 +1,14 @@
 import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isSuccess } from '../../model/outcome.js'
-import { type Plan, planOfSessions, type Step } from '../../model/plan.js'
+import {
+  mapStatements,
+  type Plan,
+  planOfSessions,
+  type Step,
+  statementsOf,
+} from '../../model/plan.js'
 import type { Capability } from '../../model/profile.js'
-import { statement } from '../../model/statement.js'
+import { type Statement, statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
 import { splitStatements } from '../../sql/split.js'
 import { firstCell } from '../../targets/first-cell.js'
@@ -61,21 +67,19 @@ const SERVER_FAULTS: readonly ServerFault[] = [
 
 /** A server that sends one answer for a text may still have executed all of its statements. Only the rows show that. */
 function executingOnly(index: number, diagnosis: string, sign: string): ServerFault {
-  const cut = (step: Step): Step => {
-    if (step.kind !== 'statement' || step.statement.delivery !== 'simple') return step
-    const all = splitStatements(step.statement.sql)
-    const sql = all.length > 1 && all.at(index)?.text
-    return sql ? { ...step, statement: { ...step.statement, sql } } : step
+  const cut = (one: Statement) => {
+    const all = one.delivery === 'simple' ? splitStatements(one.sql) : []
+    return all.length > 1 && { ...one, sql: all.at(index)?.text ?? one.sql }
   }
   return {
     ...{ diagnosis, sign, needs: 'schemas' },
-    mayShowIn: ({ steps }) => steps.some((step) => cut(step) !== step),
+    mayShowIn: (plan) => statementsOf(plan).some(cut),
     question: planOfSessions([
       ['a', 'CREATE TABLE t AS SELECT 0 AS i'],
       ['a', 'UPDATE t SET i = i + 1; UPDATE t SET i = i + 10'],
       ['a', 'SELECT i FROM t'],
     ]),
-    imitated: (plan) => ({ ...plan, steps: plan.steps.map(cut) }),
+    imitated: (plan) => mapStatements(plan, cut),
   }
 }
 

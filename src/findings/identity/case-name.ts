@@ -1,5 +1,5 @@
 import type { Case } from '../../model/case.js'
-import { type Plan, statementsOf } from '../../model/plan.js'
+import { type Plan, statementAt, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -20,8 +20,7 @@ export interface CaseMismatch {
  * `type-select-sum-decimal` or `state-after-alter-table`. It has only lower-case letters, digits and dashes.
  */
 export function slugOf({ plan }: Case, { kind, stepIndex }: CaseMismatch): string {
-  const step = stepIndex === undefined ? undefined : plan.steps[stepIndex]
-  const shown = step?.kind === 'statement' ? step.statement : undefined
+  const shown = statementAt(plan, stepIndex)
   const isState = kind === 'state' || kind === 'nodes' || kind === 'invariant'
   const about = shown ?? (isState ? lastChange(plan) : statementsOf(plan).at(-1))
   const words = [

@@ -10,6 +10,7 @@ import {
 } from '../../model/diagnoses.js'
 import type { Evidence } from '../../model/history.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
+import { statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
@@ -270,10 +271,7 @@ function isUnquoted(
 const inBraces = (elements: readonly string[]) => `{${elements.join()}}`
 
 function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly number[] {
-  const nameAt = (at: number): string | undefined => {
-    const step = plan.steps[at]
-    return step?.kind === 'statement' ? step.statement.same : undefined
-  }
+  const nameAt = (at: number) => statementAt(plan, at)?.same
   const name = nameAt(stepIndex)
   const others = name === undefined ? [] : [...plan.steps.keys()]
   return others.filter((at) => at !== stepIndex && nameAt(at) === name)

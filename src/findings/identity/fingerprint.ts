@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Evidence } from '../../model/history.js'
+import { statementAt } from '../../model/plan.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { splitStatements } from '../../sql/split.js'
@@ -140,8 +141,7 @@ export function involvedTypes(
   const records = facts.evidence.reference.records
   const outcome = records.find((record) => record.stepIndex === stepIndex)?.outcomes.at(-1)
   const columns = outcome?.kind === 'rows' ? outcome.columns : []
-  const step = stepIndex === undefined ? undefined : facts.evidence.plan.steps[stepIndex]
-  const params = step?.kind === 'statement' ? step.statement.params : []
+  const { params = [] } = statementAt(facts.evidence.plan, stepIndex) ?? {}
   const names = [
     ...columns.map(({ type }) => (type.kind === 'duckdb' ? type.name : `oid ${type.oid}`)),
     ...params.map((param) => param.type),

@@ -1,6 +1,6 @@
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
-import type { Plan } from '../../model/plan.js'
+import { type Plan, statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
@@ -126,9 +126,8 @@ export function mayShow(plan: Plan, reference: History, signature: MismatchSigna
   })
 }
 
-export function culprit({ stepIndex = -1 }: { readonly stepIndex?: number }, plan: Plan): string {
-  const step = plan.steps[stepIndex]
-  return step?.kind === 'statement' ? step.statement.sql : ''
+export function culprit({ stepIndex }: { readonly stepIndex?: number }, plan: Plan): string {
+  return statementAt(plan, stepIndex)?.sql ?? ''
 }
 
 /** A server may report something when the next statement is already there, so that none is decisive. */

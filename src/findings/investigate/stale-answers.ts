@@ -1,6 +1,6 @@
 import type { ExecutionObserver } from '../../execute/execute.js'
 import { STALE } from '../../model/diagnoses.js'
-import { type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
+import { mapStatements, type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { isAbsent } from '../../targets/absent.js'
 import { firstCell } from '../../targets/first-cell.js'
@@ -76,22 +76,14 @@ function ofPrepared(diagnosis: string, turns: Parameters<typeof planOfSessions>[
     mayCause: ({ evidence: { plan }, mismatch: { stepIndex = Infinity } }) =>
       statementsOf({ ...plan, steps: plan.steps.slice(0, stepIndex + 1) }).filter(isPrepared)
         .length > 1,
-    question: () => sentAs('prepared', isQuery, planOfSessions(turns)),
-    workaround: (plan) => sentAs('extended', isPrepared, plan),
+    question: () =>
+      mapStatements(
+        planOfSessions(turns),
+        (one) => isQuery(one) && { ...one, delivery: 'prepared' },
+      ),
+    workaround: (plan) =>
+      mapStatements(plan, (one) => isPrepared(one) && { ...one, delivery: 'extended' }),
   }
-}
-
-function sentAs(
-  delivery: Statement['delivery'],
-  isMeant: (one: Statement) => boolean,
-  plan: Plan,
-): Plan {
-  const steps = plan.steps.map((step) =>
-    step.kind === 'statement' && isMeant(step.statement)
-      ? { ...step, statement: { ...step.statement, delivery } }
-      : step,
-  )
-  return { ...plan, steps }
 }
 
 /** Asks the question, and gives its first stale answer. With the workaround there must be none. */

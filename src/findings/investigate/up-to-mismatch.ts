@@ -1,5 +1,5 @@
 import type { Evidence, History } from '../../model/history.js'
-import type { Plan } from '../../model/plan.js'
+import { type Plan, statementAt } from '../../model/plan.js'
 import { mismatchesIn } from '../../model/verdict.js'
 import { judged, type Sides } from '../../trial/trial.js'
 import { isSame } from '../differences.js'
@@ -23,14 +23,10 @@ export function upToMismatch(found: FoundMismatch, sides: Sides): FoundMismatch 
 }
 
 /** A statement that waits for a lock is sent before the step that it waits for is answered, so it stays. */
-function lengthUpTo({ steps }: Plan, stepIndex: number | undefined): number {
-  if (stepIndex === undefined) return steps.length
-  const waits = (at: number) => {
-    const step = steps[at]
-    return step?.kind === 'statement' && step.statement.waits === true
-  }
+function lengthUpTo(plan: Plan, stepIndex: number | undefined): number {
+  if (stepIndex === undefined) return plan.steps.length
   let length = stepIndex + 1
-  while (waits(length)) length += 1
+  while (statementAt(plan, length)?.waits) length += 1
   return length
 }
 

@@ -1,5 +1,5 @@
 import { questionIn, withoutHeader } from '../../judge/oracle-query-header.js'
-import { type Step, statementsOf } from '../../model/plan.js'
+import { mapStatements, statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchOf, type Sides, tryPlan } from '../../trial/trial.js'
@@ -20,12 +20,8 @@ export async function orWrongCheck(
   if (!isAsked || !finding.reduction || isAbsent(sides.reference.facts)) return finding
   const { oracles, settings } = investigation
   const found = await unlessCutShort(async () => {
-    const trial = await tryPlan(
-      { ...plan, steps: plan.steps.map(asQuery) },
-      sides,
-      oracles,
-      settings,
-    )
+    const asQueries = mapStatements(plan, (one) => ({ ...one, sql: withoutHeader(one.sql) }))
+    const trial = await tryPlan(asQueries, sides, oracles, settings)
     const ofData = trial.verdicts.filter(({ oracle }) => oracle.readsState)
     const shown = mismatchOf(trial)
     if (!shown || mismatchOf({ ...trial, verdicts: ofData })) return undefined
@@ -35,9 +31,4 @@ export async function orWrongCheck(
   return isAlone
     ? { ...found, original: { ...found.original, plan: finding.original.plan } }
     : finding
-}
-
-function asQuery(step: Step): Step {
-  if (step.kind !== 'statement') return step
-  return { ...step, statement: { ...step.statement, sql: withoutHeader(step.statement.sql) } }
 }

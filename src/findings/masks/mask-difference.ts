@@ -4,7 +4,7 @@ import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../model/history.js'
 import type { KnownMatch } from '../../model/known.js'
 import { type Column, isSuccess, type Outcome, type Rows } from '../../model/outcome.js'
-import type { Plan, Step } from '../../model/plan.js'
+import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../../model/verdict.js'
 import { isRead } from '../../sql/statement-kind.js'
@@ -166,10 +166,7 @@ function asOnlyWay(evidence: Evidence, record: StepRecord, { mismatch }: Mismatc
 
 /** The plan in which a step is no longer marked as the same statement as others. */
 export function withoutName(plan: Plan, stepIndex: number): Plan {
-  const step = plan.steps[stepIndex]
-  if (step?.kind !== 'statement') return plan
-  const alone: Step = { ...step, statement: { ...step.statement, same: undefined } }
-  return { ...plan, steps: plan.steps.with(stepIndex, alone) }
+  return mapStatements(plan, (one, at) => at === stepIndex && { ...one, same: undefined })
 }
 
 function changesOf(
@@ -314,9 +311,9 @@ export function hasConsequences(
   const [left, right] = [reference, subject].map(({ records }) => records[stepIndex]?.status)
   const isTold = left !== undefined && right !== undefined && status !== 'untold'
   if (isTold && left !== right) return true
-  const step = plan.steps[stepIndex]
-  if (step?.kind !== 'statement' || losesConnection(evidence, stepIndex)) return true
-  return mismatch !== 'error-class' && !isRead(step.statement.sql)
+  const sent = statementAt(plan, stepIndex)
+  if (!sent || losesConnection(evidence, stepIndex)) return true
+  return mismatch !== 'error-class' && !isRead(sent.sql)
 }
 
 /** Whether the sides may hold other rows after a mismatch, or before it. */

@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../../model/plan.js'
+import { mapStatements, type Plan } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { placedTokens } from '../../sql/placed-tokens.js'
@@ -60,14 +60,8 @@ function withColumns(plan: Plan, index: number, kept: readonly number[]): Plan |
 
 function changed(plan: Plan, statement: Statement, more: Partial<Statement>): Plan {
   const { same, sql } = statement
-  const steps = plan.steps.map((step): Step => {
-    if (step.kind !== 'statement') return step
-    const isSame = same !== undefined && step.statement.same === same && step.statement.sql === sql
-    return step.statement === statement || isSame
-      ? { ...step, statement: { ...step.statement, ...more } }
-      : step
-  })
-  return { ...plan, steps }
+  const isSame = (one: Statement) => same !== undefined && one.same === same && one.sql === sql
+  return mapStatements(plan, (one) => (one === statement || isSame(one)) && { ...one, ...more })
 }
 
 /** Fewer rows are removed with everything else that a list may lack. */

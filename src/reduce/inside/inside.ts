@@ -1,4 +1,4 @@
-import type { Plan } from '../../model/plan.js'
+import { mapStatements, type Plan } from '../../model/plan.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText, type SyntaxTree } from '../../sql/peg/parse.js'
 import { charsOf, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
@@ -59,12 +59,10 @@ async function reduceTexts(search: Search, grammar: Grammar | undefined): Promis
 }
 
 function laidOut(plan: Plan): Plan {
-  const steps = plan.steps.map((step) =>
-    step.kind === 'statement' && step.statement.postgres === undefined
-      ? { ...step, statement: { ...step.statement, sql: layOut(step.statement.sql) } }
-      : step,
+  return mapStatements(
+    plan,
+    (one) => one.postgres === undefined && { ...one, sql: layOut(one.sql) },
   )
-  return { ...plan, steps }
 }
 
 /** Remembers the last result: a long text has thousands of places, and most of them stay as they are. */

@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../../model/plan.js'
+import { mapStatements, type Plan } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
@@ -101,12 +101,10 @@ export function typeAround(tokens: readonly Token[], at: number): string {
 }
 
 function simplified(plan: Plan, values: readonly Value[], choice: number): Plan {
-  const steps = plan.steps.map((step, index): Step => {
+  return mapStatements(plan, (one, index) => {
     const ofStep = values.filter((value) => value.step === index)
-    if (step.kind !== 'statement' || ofStep.length === 0) return step
-    return { ...step, statement: withValues(step.statement, ofStep, choice) }
+    return ofStep.length > 0 && withValues(one, ofStep, choice)
   })
-  return { ...plan, steps }
 }
 
 function withValues(statement: Statement, values: readonly Value[], choice: number): Statement {

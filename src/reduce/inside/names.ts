@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../../model/plan.js'
+import { mapStatements, type Plan, type Step } from '../../model/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, tokenize } from '../../sql/lexer.js'
@@ -144,14 +144,12 @@ function nameOf({ kind, text }: Token): string | undefined {
 }
 
 function renamed(plan: Plan, renames: ReadonlyMap<string, string>): Plan {
-  const steps = plan.steps.map((step): Step => {
-    if (step.kind !== 'statement') return step
-    const texts = tokenize(step.statement.sql).map((token) => {
+  return mapStatements(plan, (one) => {
+    const texts = tokenize(one.sql).map((token) => {
       const to = renames.get(nameOf(token) ?? '')
       if (to === undefined) return token.text
       return token.kind === 'string' ? `'${to}'` : to
     })
-    return { ...step, statement: { ...step.statement, sql: texts.join('') } }
+    return { ...one, sql: texts.join('') }
   })
-  return { ...plan, steps }
 }

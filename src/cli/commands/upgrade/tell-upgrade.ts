@@ -2,7 +2,7 @@ import { allChanges, type ChangesSearch } from '../../../campaign/changes/all-ch
 import { compareSpeed, SPEED_RUNS, type SpeedChange } from '../../../campaign/compare-speed.js'
 import { clipLine } from '../../../model/clip.js'
 import type { KnownMatch } from '../../../model/known.js'
-import type { Plan } from '../../../model/plan.js'
+import { type Plan, statementAt } from '../../../model/plan.js'
 import type { Trial } from '../../../trial/trial.js'
 import { clock } from '../../surroundings.js'
 import type { NamedCase } from '../replay/replay-case.js'
@@ -71,9 +71,7 @@ export async function tellSpeed(
   const { sides } = run.opened
   const settings = { ...run.investigation.settings, signal: run.interrupt.signal }
   for (const change of await compareSpeed(evidence, sides, settings)) {
-    const step = plan.steps[change.stepIndex]
-    const sql = step?.kind === 'statement' ? step.statement.sql : ''
-    const text = clipLine(sql, STATEMENT_SHOWN_MAX)
+    const text = clipLine(statementAt(plan, change.stepIndex)?.sql ?? '', STATEMENT_SHOWN_MAX)
     const where = placeOf({ name, lines: loaded.lines }, change.stepIndex)
     remark(run, `${where} ${speedText(change)}: ${text}`)
   }
