@@ -3,3 +3,4 @@
 export * from './building-blocks.js'
 export * from './cli/api.js'
 export type { ConfigFile } from './config/config.js'
+export { quoteString as quote } from './sql/identifiers.js'

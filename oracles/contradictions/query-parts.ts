@@ -1,4 +1,5 @@
 import { significantTokens, type Token } from '../../src/building-blocks.js'
+import { wordOf } from '../../src/sql/lexer.js'
 
 /** The parts of a single SELECT, as texts from which other queries over the same rows are made. */
 export interface QueryParts {
@@ -80,10 +81,6 @@ function textUpTo(sql: string, first: Token, next: Token | undefined): string {
     .slice(first.start + first.text.length, next?.start)
     .replace(/;\s*$/, '')
     .trim()
-}
-
-function wordOf({ kind, text }: Token): string {
-  return kind === 'word' ? text.toUpperCase() : ''
 }
 
 function outside(tokens: readonly Token[]): readonly Token[] {

@@ -1,5 +1,5 @@
 import type { Plan, Step } from '../model/plan.js'
-import { significantTokens, type Token } from '../sql/lexer.js'
+import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
 import { placeholdersIn } from '../sql/placeholders.js'
 
 /**
@@ -65,8 +65,4 @@ function changesSettings(tokens: readonly Token[]): boolean {
   if (scope === 'GLOBAL') return true
   const isScoped = scope === 'SESSION' || scope === 'LOCAL'
   return !OWN_SETTINGS.has(isScoped ? name : scope)
-}
-
-function wordOf({ kind, text }: Token): string {
-  return kind === 'word' ? text.toUpperCase() : ''
 }

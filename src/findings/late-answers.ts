@@ -39,7 +39,7 @@ export async function lateAnswers(
   })
   const steps = [...evidence.plan.steps.slice(0, stepIndex + 1), ...MARKERS.map(ask)]
   const plan: Plan = { ...evidence.plan, steps, clients: undefined }
-  const side = { scope: settings.nextScope(), settings, oracles: [], profile: undefined }
+  const side = { settings, oracles: [], profile: undefined }
   const { records } = await execute(plan, sides.subject, side)
   const last = records.at(-1)?.outcomes[0]
   const said = last?.kind === 'rows' ? last.rows[0]?.[0] : undefined

@@ -50,7 +50,7 @@ export async function foundLoss(
   const { records } = loss
   const steps = loss.plan.steps.slice(0, records.length)
   const plan: Plan = { ...loss.plan, steps, clients: undefined }
-  const side = { scope: settings.nextScope(), settings, oracles: [], profile }
+  const side = { settings, oracles: [], profile }
   const nothing: History = { target: target.facts, records: [], state: [] }
   // The loss is reported even if the reference fails.
   const reference = await execute(plan, target, side).catch(() => nothing)

@@ -1,4 +1,5 @@
 import { type Delivery, type Parameter, type Statement, statement } from '../model/statement.js'
+import { quoteString } from '../sql/identifiers.js'
 import type { TypedText } from './columns/scalar.js'
 import { columnType } from './columns/types.js'
 
@@ -24,10 +25,6 @@ export function statementWriter(delivery: Delivery, quoted = false): StatementWr
   }
 }
 
-export function quote(text: string): string {
-  return `'${text.replaceAll("'", "''")}'`
-}
-
 const BARE_NUMBER = /^(?:-?\d{1,18}(?:\.\d+)?|true|false)$/
 const BARE_LENGTH_MAX = 18
 
@@ -35,7 +32,7 @@ const BARE_LENGTH_MAX = 18
 export function literal({ type, text }: TypedText, quoted = false): string {
   if (text === null) return 'NULL'
   const bare = !quoted && columnType(type).bare === true && text.length <= BARE_LENGTH_MAX
-  return bare && BARE_NUMBER.test(text) ? text : `${quote(text)}::${type}`
+  return bare && BARE_NUMBER.test(text) ? text : `${quoteString(text)}::${type}`
 }
 
 /** The value as a parameter, and the SQL to write around its `$n`. */

@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto'
 import type { Case } from '../model/case.js'
 import { assert } from '../model/errors.js'
 import type { Plan } from '../model/plan.js'
+import { shortHash } from '../model/short-hash.js'
 import type { Mismatch } from '../model/verdict.js'
 import type { Grammar } from '../sql/peg/grammar.js'
 import { tidy } from './tidy.js'
@@ -206,8 +206,5 @@ export type StillFails = (candidate: Case, worker: number) => Promise<CandidateR
 
 /** A hash of what a plan executes, the same in every process. Plans with the same key are the same candidate. */
 export function candidateKey({ sessions, steps }: Plan): string {
-  return createHash('sha256')
-    .update(JSON.stringify([sessions, steps]))
-    .digest('hex')
-    .slice(0, 32)
+  return shortHash(JSON.stringify([sessions, steps]), 32)
 }

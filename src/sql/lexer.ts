@@ -58,6 +58,11 @@ export const tokenize = cachedByText((text): readonly Token[] => {
   return tokens
 })
 
+/** The text of an unquoted word in upper case; else empty, because a quoted name is never a keyword. */
+export function wordOf(token: Token | undefined): string {
+  return token?.kind === 'word' ? token.text.toUpperCase() : ''
+}
+
 export function isSignificant(token: Token): boolean {
   return token.kind !== 'whitespace' && token.kind !== 'comment'
 }

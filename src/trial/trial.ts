@@ -117,11 +117,7 @@ export async function tryPlan(
     sides,
     oracles,
     askReference: () =>
-      execute(plan, sides.reference, {
-        ...asReference,
-        scope: settings.nextScope(),
-        watch: undefined,
-      }),
+      execute(plan, sides.reference, { ...asReference, scope: undefined, watch: undefined }),
   })
   return commits.length > 0 ? { ...trial, commits } : trial
 }
@@ -156,8 +152,7 @@ export async function asRepeated(
 ): Promise<Evidence> {
   if (!settings.repeatsReference) return evidence
   const { plan } = evidence
-  const side = { scope: settings.nextScope(), settings, oracles, profile }
-  const again = await execute(plan, reference, side)
+  const again = await execute(plan, reference, { settings, oracles, profile })
   const unrepeated = unrepeatedIn(plan, { first: evidence.reference, again }, profile)
   return { ...evidence, unrepeated }
 }
@@ -171,8 +166,7 @@ export function settled(
   const { settings, oracles } = by
   if (settings.keepsLostCommits) return Promise.resolve({ evidence, commits: [] })
   return followCommits(evidence, profile, (plan) => {
-    const side = { scope: settings.nextScope(), settings, oracles, profile }
-    return execute(plan, reference, side)
+    return execute(plan, reference, { settings, oracles, profile })
   })
 }
 
@@ -217,7 +211,7 @@ function doneAgain(
   const patient = { ...settings, timeoutMs: settings.timeoutMs * REPLAY_PATIENCE }
   let times = 0
   const run = () => {
-    const scope = times === 0 ? asReference.scope : settings.nextScope()
+    const scope = times === 0 ? asReference.scope : undefined
     times += 1
     return execute(serial, target, { ...asReference, scope, settings: patient })
   }
@@ -262,7 +256,8 @@ const CHECKPOINTS_MAX = 1
 export const CHECKPOINTS_EVERYWHERE = 500
 
 export interface OneSide {
-  readonly scope: Scope
+  /** A new one, unless two executions share it. */
+  readonly scope?: Scope
   readonly settings: TrialSettings
   /** The oracles that judge the execution. They decide whether end states are read and which checks are sent. */
   readonly oracles: readonly Oracle[]
@@ -285,7 +280,7 @@ export async function execute(plan: Plan, target: Target, side: OneSide): Promis
   const history = await executePlan(plan, target, execution)
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
     const settings = { ...side.settings, retriesHang: false }
-    return execute(plan, target, { ...side, settings, scope: settings.nextScope() })
+    return execute(plan, target, { ...side, settings, scope: undefined })
   }
   if (plan.clients || side.isOnlyCompared || isAbsent(target.facts)) return history
   const predictions = new Map<string, readonly Prediction[]>()
@@ -298,7 +293,7 @@ export async function execute(plan: Plan, target: Target, side: OneSide): Promis
 
 /** How a plan is executed on one target with the settings of a campaign. */
 export function executionOf(plan: Plan, target: Target, side: OneSide): Execution {
-  const { scope, settings, oracles, profile, watch } = side
+  const { settings, scope = settings.nextScope(), oracles, profile, watch } = side
   const { programs } = settings
   // A reference of the subject's own kind needs no imitation of the subject.
   const dialect = target.facts.profile === profile?.name ? undefined : profile

@@ -220,8 +220,7 @@ function succeeds({ reference }: Evidence, at: number): boolean {
 
 async function onReference(plan: Plan, { sides, settings }: LookBehind) {
   const { reference, profile } = sides
-  const side = { scope: settings.nextScope(), settings, oracles: [], profile }
-  return (await execute(plan, reference, side)).records
+  return (await execute(plan, reference, { settings, oracles: [], profile })).records
 }
 
 const ROWS_KEPT_MAX = 100

@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto'
 import { canonicalRows } from '../../judge/rows/cells.js'
 import { comparisonAt } from '../../judge/unrepeated.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
+import { shortHash } from '../../model/short-hash.js'
 import type { EventOf } from '../../report/events.js'
 
 export interface Hashed {
@@ -38,7 +38,7 @@ export function hashesOf(
 }
 
 function digestOf(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, DIGITS)
+  return shortHash(JSON.stringify(value), DIGITS)
 }
 
 function said({ stepIndex, outcomes }: StepRecord, evidence: Evidence, profile: Profile) {

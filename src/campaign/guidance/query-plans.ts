@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto'
 import { questionIn } from '../../judge/oracle-query-header.js'
 import type { Reply } from '../../model/outcome.js'
+import { shortHash } from '../../model/short-hash.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits, Session, Target } from '../../model/target.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -74,5 +74,5 @@ function isExplainable({ sql, params, wire }: Statement, { outcomes, status }: R
 }
 
 function hashOf(plan: string): string {
-  return createHash('sha256').update(plan).digest('hex').slice(0, HASH_LENGTH)
+  return shortHash(plan, HASH_LENGTH)
 }

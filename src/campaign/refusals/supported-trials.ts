@@ -111,8 +111,7 @@ export class SupportedTrials {
     if (!refusals?.dependsOnResultTypes || plan.clients || isAbsent(sides.reference.facts)) {
       return []
     }
-    const scope = settings.nextScope()
-    const side = { scope, settings, oracles: [], profile: sides.profile }
+    const side = { settings, oracles: [], profile: sides.profile }
     return (await execute(plan, sides.reference, side)).records
   }
 }

@@ -2,7 +2,7 @@ import type { Outcome, TransactionStatus } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
-import type { Token } from '../../sql/lexer.js'
+import { type Token, wordOf } from '../../sql/lexer.js'
 import { deliveryFeatures, placeFeatures } from './delivery-features.js'
 import {
   endOf,
@@ -10,7 +10,6 @@ import {
   type Observation,
   type ParsedPlanStatement,
   readStatements,
-  wordOf,
 } from './reading.js'
 import { statementFeatures } from './statement-features.js'
 import { typeFeatures } from './type-features.js'

@@ -89,11 +89,6 @@ function knownKind(text: string): string {
   return OBJECTS.has(object) ? kind : `${verb} other`
 }
 
-/** The text of an unquoted word in upper case; else empty, because a quoted name is never a keyword. */
-export function wordOf(token: Token | undefined): string {
-  return token?.kind === 'word' ? token.text.toUpperCase() : ''
-}
-
 /** The result in one word: `ok`, `timeout`, or the class of the error. */
 export function endOf(outcome: Outcome | undefined): string {
   if (outcome === undefined) return 'not reached'

@@ -1,7 +1,7 @@
 import { closingBracket, outsideBrackets } from '../../sql/brackets.js'
 import { isKeyword } from '../../sql/keywords.js'
-import type { Token } from '../../sql/lexer.js'
-import { type FunctionNames, type ParsedPlanStatement, wordOf } from './reading.js'
+import { type Token, wordOf } from '../../sql/lexer.js'
+import type { FunctionNames, ParsedPlanStatement } from './reading.js'
 import { isTypeWord } from './type-names.js'
 
 /** `statement:SELECT`, `clause:SELECT HAVING`, `function:sum`, `call:sum over`, `operator:||` */

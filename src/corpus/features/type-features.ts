@@ -1,7 +1,7 @@
 import type { Parameter } from '../../model/statement.js'
 import { closingBracket, outsideBrackets } from '../../sql/brackets.js'
-import { significantTokens, type Token } from '../../sql/lexer.js'
-import { type ParsedPlanStatement, wordOf } from './reading.js'
+import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
+import type { ParsedPlanStatement } from './reading.js'
 import { type ParsedType, readType, typeEdges } from './type-names.js'
 
 /** `result:LIST of DATE`, `parameter:DATE 2`, `parameter:DATE null`, `column:DATE`, `cast:DATE` */

@@ -1,5 +1,4 @@
-import type { Token } from '../../sql/lexer.js'
-import { wordOf } from './reading.js'
+import { type Token, wordOf } from '../../sql/lexer.js'
 
 /** DuckDB's names of types with their synonyms, each with its own name in front. */
 const NAMES = `BOOLEAN BOOL LOGICAL

@@ -119,9 +119,8 @@ async function cast(
 ): Promise<AttributionRun> {
   const run = (on: Target): Promise<History> => {
     const profile = on === sides.subject ? undefined : sides.profile
-    const scope = settings.nextScope()
     const isAlone = isAbsent(sides.reference.facts)
-    return execute(plan, on, { scope, settings, oracles: [oracle], profile, isAlone })
+    return execute(plan, on, { settings, oracles: [oracle], profile, isAlone })
   }
   const { unrepeated } = trial.evidence
   try {

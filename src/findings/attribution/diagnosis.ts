@@ -75,7 +75,7 @@ export async function explains(
 ): Promise<boolean> {
   const { reference, subject, profile } = sides
   if (proof && !proof.holds(await valuesOf(proof.question, subject, settings))) return false
-  const side = { scope: settings.nextScope(), settings, oracles: [found.oracle], profile, watch }
+  const side = { settings, oracles: [found.oracle], profile, watch }
   const history = await execute(plan, reference, side)
   return (
     isAsSubject(history, found, sides, isExplained) && (isProven || hasSameError(history, found))
@@ -95,8 +95,7 @@ export async function errorByOtherClient(
   const { stepIndex = -1 } = found.mismatch
   const watch = olderTransaction(evidence, settings)
   if (!watch || errorIn(evidence.subject.records[stepIndex]) === undefined) return undefined
-  const side = { scope: settings.nextScope(), settings, oracles: [], profile, watch }
-  const history = await execute(evidence.plan, reference, side)
+  const history = await execute(evidence.plan, reference, { settings, oracles: [], profile, watch })
   const [alone, beside] = [evidence.reference, history].map(({ records }) =>
     errorIn(records[stepIndex]),
   )

@@ -113,8 +113,7 @@ async function repetitions(
   // there. Another version of DuckDB may answer otherwise, which does not make the reference doubtful.
   const others = perturbed.filter(({ path }) => path !== 'prepared' && path !== 'version')
   const runs = [again, ...others].map(async ({ what, open }) => {
-    const side = { scope: settings.nextScope(), settings, oracles, profile }
-    return { what, history: await execute(plan, await open(), side) }
+    return { what, history: await execute(plan, await open(), { settings, oracles, profile }) }
   })
   await Promise.allSettled(runs) // So that no run is still active when the first failure is thrown.
   return Promise.all(runs)

@@ -104,7 +104,7 @@ export async function serverFaultsIn(
 /** The value of each SELECT of a question; none where a step fails. A connection that it loses is no finding. */
 export async function valuesOf(question: Plan, subject: Target, settings: TrialSettings) {
   const quiet = { ...settings, onLost: undefined, onCut: undefined }
-  const side = { scope: settings.nextScope(), settings: quiet, oracles: [], profile: undefined }
+  const side = { settings: quiet, oracles: [], profile: undefined }
   const { records } = await execute(question, subject, side)
   if (!records.every(({ outcomes }) => outcomes.every(isSuccess))) return []
   return question.steps.flatMap((step, at) => {

@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
+import { shortHash } from '../../model/short-hash.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { messageTemplate } from './message-template.js'
 
@@ -51,5 +51,5 @@ function said({ outcomes, status }: StepRecord, plan: Plan): unknown {
 }
 
 function named(parts: readonly unknown[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, DIGITS)
+  return shortHash(JSON.stringify(parts), DIGITS)
 }

@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto'
 import type { Evidence } from '../../model/history.js'
 import { statementAt } from '../../model/plan.js'
+import { shortHash } from '../../model/short-hash.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { splitStatements } from '../../sql/split.js'
@@ -37,7 +37,7 @@ export function fingerprint(facts: FindingFacts): string {
 
 export function idOf(parts: readonly unknown[]): string {
   const text = JSON.stringify([FINGERPRINT_VERSION, ...parts])
-  return `GE-${createHash('sha256').update(text).digest('hex').slice(0, DIGITS)}`
+  return `GE-${shortHash(text, DIGITS)}`
 }
 
 /**

@@ -73,7 +73,7 @@ export function candidateRunner(
       : ((await unlessCutShort(() => ask(candidate, worker))) ?? NOT_RUN)
   const ask = async (candidate: Case, worker: number): Promise<CandidateResult> => {
     const sides = lanes[worker] as Sides
-    const side = { scope: settings.nextScope(), settings, oracles, profile: sides.profile }
+    const side = { settings, oracles, profile: sides.profile }
     const reference = await execute(candidate.plan, sides.reference, side)
     const isOfWays = options.signature.oracle === 'wire'
     if (isOfWays && isChangedApart(candidate.plan, options.original.plan, reference))
@@ -149,7 +149,7 @@ async function askSubject(
 ): Promise<MismatchTrial | { readonly instead: string }> {
   for (let attempt = 1; ; attempt += 1) {
     const isAlone = isAbsent(reference.target)
-    const side = { scope: settings.nextScope(), settings, oracles, isAlone }
+    const side = { settings, oracles, isAlone }
     const subject = await execute(plan, sides.subject, { ...side, profile: undefined })
     const followed = await settled({ plan, reference, subject }, sides, { settings, oracles })
     let trial = judged(followed.evidence, sides, oracles)

@@ -1,8 +1,8 @@
-import { createHash } from 'node:crypto'
 import * as z from 'zod'
 import { whyUnreadable } from '../../files/read-bytes.js'
 import { readTextFile } from '../../files/read-text.js'
 import { UsageError } from '../../model/errors.js'
+import { shortHash } from '../../model/short-hash.js'
 import { sum } from '../case-tables.js'
 import { EVENTS_FILE } from '../event-log.js'
 import { factsSchema, type RunEvent } from '../events.js'
@@ -145,7 +145,7 @@ const DIGITS = 16
 /** Cases that run at the same time may end in another order. */
 function digestOf(cases: Cases, part: (one: Cases[number]) => string | undefined): string {
   const lines = cases.map((one) => `${one.name} ${part(one) ?? ''}`).sort()
-  return createHash('sha256').update(lines.join('\n')).digest('hex').slice(0, DIGITS)
+  return shortHash(lines.join('\n'), DIGITS)
 }
 
 type Cases = GateRun['cases']

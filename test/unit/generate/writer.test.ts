@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { literal, quote, statementWriter } from '../../../src/generate/writer.js'
+import { literal, statementWriter } from '../../../src/generate/writer.js'
+import { quoteString } from '../../../src/sql/identifiers.js'
 
 test('literals: bare where the type has them and the value fits, cast text elsewhere', () => {
   expect([
@@ -27,7 +28,7 @@ test('literals: bare where the type has them and the value fits, cast text elsew
   `)
 })
 
-test('a quote is doubled', () => expect(quote("'a'")).toBe("'''a'''"))
+test('a quote is doubled', () => expect(quoteString("'a'")).toBe("'''a'''"))
 
 test('a simple statement has no parameters; others number theirs', () => {
   const value = { type: 'BIGINT', text: '7' }

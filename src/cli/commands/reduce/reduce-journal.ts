@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto'
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { ReductionJournal } from '../../../findings/investigate/shrink.js'
 import { UsageError } from '../../../model/errors.js'
 import { writeOrRefuse } from '../../../model/not-written.js'
+import { shortHash } from '../../../model/short-hash.js'
 import type { CandidateResult } from '../../../reduce/search.js'
 
 /** What the answers of a journal depend on. They are used again only where all of this is the same. */
@@ -37,7 +37,7 @@ export function openJournal(
   what: ReduceJournalKey,
   { isOwn, mask }: { readonly isOwn: boolean; readonly mask: (text: string) => string },
 ): ReduceJournal {
-  const of = digest(JSON.stringify(what), 32)
+  const of = shortHash(JSON.stringify(what), 32)
   const before = readSection(file, isOwn)
   const unused = !before || before.isFinished || before.of === of ? undefined : OF_ANOTHER
   const isSame = before !== undefined && unused === undefined && !before.isFinished
@@ -48,7 +48,7 @@ export function openJournal(
     size: known.size,
     unused,
     about: (signature) => {
-      const prefix = `${digest(signature, 8)} `
+      const prefix = `${shortHash(signature, 8)} `
       const ofSignature = [...known].filter(([key]) => key.startsWith(prefix))
       return {
         known: new Map(ofSignature.map(([key, answer]) => [key.slice(prefix.length), answer])),
@@ -71,10 +71,6 @@ export function refuseForeignJournal(file: string): void {
 }
 
 const OF_ANOTHER = 'it is of another case, target or version'
-
-function digest(text: string, length: number): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, length)
-}
 
 /** Ends a last line that was written incompletely, so that the next one begins on a line of its own. */
 function mendEnd(file: string): void {
