@@ -1,5 +1,4 @@
-import { significantTokens, type Token } from '../../src/building-blocks.js'
-import { wordOf } from '../../src/sql/lexer.js'
+import { significantTokens, type Token, wordOf } from '../../src/building-blocks.js'
 
 /** The parts of a single SELECT, as texts from which other queries over the same rows are made. */
 export interface QueryParts {

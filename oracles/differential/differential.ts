@@ -18,11 +18,11 @@ import {
   questionIn,
   type StepRecord,
   sendsPrecisions,
+  statementAt,
   type Verdict,
   verdictOf,
   waitsForAnother,
 } from '../../src/building-blocks.js'
-import { statementAt } from '../../src/model/plan.js'
 import { AffectedObjects } from './affected-objects.js'
 
 const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
