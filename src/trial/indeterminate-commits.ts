@@ -1,10 +1,13 @@
 import { isLostCommit, lostIn } from '../execute/ends-connection.js'
 import { compareOutcomes } from '../judge/compare-outcomes.js'
 import { determinedBy } from '../judge/determined/determine.js'
+import { differingCells } from '../judge/rows/differing-cells.js'
 import type { Check, CheckRecord } from '../model/check.js'
 import type { Evidence, History, StepRecord } from '../model/history.js'
-import { mapStatements, type Plan, type Step } from '../model/plan.js'
+import { isSuccess, type Outcome } from '../model/outcome.js'
+import { mapStatements, type Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
+import type { Statement } from '../model/statement.js'
 import { isAbsent } from '../targets/absent.js'
 
 /** The most unanswered commits of a plan whose result is determined. With more, none is. */
@@ -28,7 +31,7 @@ export interface ResolvedEvidence {
 
 /**
  * Determines whether commits without an answer were applied. The reference has run the plan with the COMMIT, and runs
- * it again with a ROLLBACK in its place. The first answer that agrees with only one of these runs shows what
+ * it again with a ROLLBACK in its place. The first answer that is nearer to one of these runs shows what
  * happened. A commit without an answer is no finding by itself.
  */
 export async function followCommits(
@@ -47,11 +50,12 @@ export async function followCommits(
     const plan = withoutCommit(branch.plan, stepIndex)
     const without = { plan, reference: await runReference(plan) }
     const [kept, undone] = [branch, without].map((one) =>
-      differing({ ...one, subject: answeredAs(subject, one.reference, lost) }, profile),
-    ) as [boolean[], boolean[]]
-    const decidedAt = kept.findIndex((differs, at) => differs !== undone[at])
-    if (kept[decidedAt]) branch = without
-    const found = kept[decidedAt] ? 'not applied' : 'applied'
+      distances({ ...one, subject: answeredAs(subject, one.reference, lost) }, profile),
+    ) as [number[], number[]]
+    const decidedAt = kept.findIndex((distance, at) => distance !== undone[at])
+    const isUndone = (kept[decidedAt] ?? 0) > (undone[decidedAt] ?? 0)
+    if (isUndone) branch = without
+    const found = isUndone ? 'not applied' : 'applied'
     commits.push(decidedAt < 0 ? { stepIndex, found: 'unread' } : { stepIndex, found, decidedAt })
   }
   const told = answeredAs(subject, branch.reference, lost)
@@ -97,24 +101,33 @@ function keyOf({ oracle, label, after, session, statement }: Check): string {
   return JSON.stringify([oracle, label, after, session, statement.sql])
 }
 
-/** For each step, and then for the end state: whether the sides differ. */
-function differing({ plan, reference, subject }: Evidence, profile: Profile): boolean[] {
-  const steps = plan.steps.map((one, at) => {
-    const [left, right] = [reference.records[at], subject.records[at]]
-    return left && right ? isParted(one, left, right, profile) : false
-  })
-  return [...steps, isStateParted(reference, subject)]
-}
+/** How far an answer is from the right one. An endpoint that describes every column as text differs from both runs in every read. */
+const DISTANCE = { none: 0, reporting: 1, values: 2, rows: 3 }
 
-function isParted(step: Step, left: StepRecord, right: StepRecord, profile: Profile): boolean {
-  if (step.kind !== 'statement') return false
-  if (left.outcomes.length !== right.outcomes.length) return true
-  return left.outcomes.some((outcome, at) => {
-    const comparison = determinedBy(step.statement, outcome, profile.unstable)
-    return (
-      compareOutcomes(outcome, right.outcomes[at], { comparison, profile }).kind === 'different'
+/** For each step, and then for the end state. */
+function distances({ plan, reference, subject }: Evidence, profile: Profile): number[] {
+  const steps = plan.steps.map((step, at) => {
+    const [left, right] = [reference.records[at]?.outcomes, subject.records[at]?.outcomes]
+    if (step.kind !== 'statement' || !left || !right) return DISTANCE.none
+    if (left.length !== right.length) return DISTANCE.rows
+    return Math.max(
+      0,
+      ...left.map((one, index) => distanceOf(step.statement, one, right[index], profile)),
     )
   })
+  return [...steps, isStateParted(reference, subject) ? DISTANCE.rows : DISTANCE.none]
+}
+
+function distanceOf(sent: Statement, right: Outcome, said: Outcome | undefined, profile: Profile) {
+  const comparison = determinedBy(sent, right, profile.unstable)
+  const compared = compareOutcomes(right, said, { comparison, profile })
+  if (compared.kind !== 'different') return DISTANCE.none
+  if (!said || isSuccess(right) !== isSuccess(said)) return DISTANCE.rows
+  if (right.kind !== 'rows' || said.kind !== 'rows') return DISTANCE.reporting
+  if (right.rows.length !== said.rows.length) return DISTANCE.rows
+  return differingCells(right, said, profile.types).length > 0
+    ? DISTANCE.values
+    : DISTANCE.reporting
 }
 
 function isStateParted({ state: [one] }: History, { state: [other] }: History): boolean {

@@ -128,11 +128,12 @@ export class Refusals {
   }
 
   /**
-   * Gives up a delivery that never works, or whose lost connections cost the rest of their cases. It is given up only for statements like
-   * the lost ones, so that a server that hangs at a Flush still has the rest of its extended protocol tested.
+   * Gives up a delivery that never works, or whose lost connections cost the rest of their cases. One that has worked is given up only for
+   * statements like the lost ones, so that a server that hangs at a Flush still has the rest of its extended protocol tested.
    */
   private countLost(delivery: Delivery, isReopened: boolean, all?: ReadonlySet<string>): void {
-    const forms = formsOf(delivery).filter(([need]) => all?.has(need))
+    const hasWorked = this.known.has(`delivery:${delivery}`)
+    const forms = formsOf(delivery).filter(([need]) => hasWorked && all?.has(need))
     const needs = [`delivery:${delivery}`, ...forms.map(([need]) => need)]
     if (isReopened && needs.every((need) => this.known.has(need))) return
     const times = count(this.lost, needs.join())

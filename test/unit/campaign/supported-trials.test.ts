@@ -141,10 +141,17 @@ SELECT a FROM t;`
   ])('is a delivery only with %s, if only that loses connections', async (how, delivery, text) => {
     const run = losingAt(text)
     const lossy = `BEGIN;\n-- @delivery ${delivery}\nSELECT ${text};`
-    for (const one of [lossy, lossy, lossy]) await run(one)
+    for (const one of [prepared('1'), lossy, lossy, lossy]) await run(one)
     const because = `the endpoint lost 3 connections at the delivery prepared with ${how}`
     expect((await run(lossy)).simplified).toEqual([{ what: 'statement', because, count: 1 }])
     expect((await run(prepared('1'))).simplified).toEqual([])
+  })
+
+  test('is a whole delivery that has never worked, in whichever forms it was lost', async () => {
+    const run = losingAt('SELECT')
+    for (const form of ['fetch=2', 'results=binary', 'messages=PDHBE'])
+      await run(`-- @delivery prepared ${form}\nSELECT 1;`)
+    expect((await run(prepared('1'))).simplified).toHaveLength(1)
   })
 
   test.each([

@@ -70,6 +70,16 @@ describe('a COMMIT whose answer was lost', () => {
     expect(commits).toEqual([{ stepIndex: 2, found: 'not applied', decidedAt: 3 }])
   })
 
+  test.each([
+    [0, 'not applied'],
+    [1, 'applied'],
+    [7, 'unread'],
+  ])('is decided by a %i that is described as text: %s', async (count, found) => {
+    const columns = [{ name: 'c', type: { kind: 'pg', oid: 25, modifier: -1 } as const }]
+    const asText: Outcome = { kind: 'rows', columns, rows: [[String(count)]] }
+    expect((await follow(history(LOST, asText))).commits).toMatchObject([{ found }])
+  })
+
   test('is not decided by what fits neither way: that is a difference of its own', async () => {
     const { evidence, commits } = await follow(history(LOST, counted(7)))
     expect(commits).toEqual([{ stepIndex: 2, found: 'unread' }])
