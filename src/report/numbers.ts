@@ -36,3 +36,8 @@ export function formatRate(count: number, ms: number): string {
 function pad(number: number): string {
   return String(number).padStart(2, '0')
 }
+
+/** A tenth of a millisecond or of a pixel is exact enough, and a log or a page has thousands of these numbers. */
+export function inTenths(value: number): number {
+  return Math.round(value * 10) / 10
+}

@@ -3,6 +3,7 @@ import { type ClientGroup, CONNECT } from '../../model/client.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { CaseId } from '../../model/plan.js'
 import type { EventBody } from '../../report/events.js'
+import { inTenths } from '../../report/numbers.js'
 import { inShort } from './client-counts.js'
 import { beginningOf, loadOf, waitedBy } from './client-load.js'
 import { faultsCaused } from './faults-caused.js'
@@ -116,9 +117,4 @@ function recorded({ session, what, invokedNs, ms, outcome }: ClientWait, zeroNs:
     ms: inTenths(ms),
     ...(outcome && !isSuccess(outcome) && { because: inShort(outcome) }),
   }
-}
-
-/** A tenth of a millisecond is exact enough, and a storm has thousands of these numbers. */
-function inTenths(ms: number): number {
-  return Math.round(ms * 10) / 10
 }

@@ -16,6 +16,7 @@ import { assert, UsageError } from '../../../model/errors.js'
 import { isTimeout } from '../../../model/outcome.js'
 import { statementsOf } from '../../../model/plan.js'
 import type { Target } from '../../../model/target.js'
+import { inTenths } from '../../../report/numbers.js'
 import { installedDuckDB } from '../../../targets/duckdb/installed.js'
 import { probeProgress } from '../../output/probe-progress.js'
 import { type OpenedSides, openSides } from '../../sides/sides.js'
@@ -126,7 +127,7 @@ export async function collectFeatures(
   const slow = costs.filter((cost) => cost.ms <= TIMED_AGAIN_MS_MAX && seemsSlow(cost, middle))
   await eachInLanes(slow, { lanes, signal }, async ({ file, ...before }, target) => {
     const { plan } = (await loadCase(file)).case
-    const ms = rounded(await timePlan(plan, target, settings))
+    const ms = inTenths(await timePlan(plan, target, settings))
     if (ms < before.ms) index.add({ ...before, ms })
   })
   const broken = fresh.flatMap(({ file }) => {
@@ -146,7 +147,7 @@ async function observe(
   const seen = await observePlan(plan, target, settings)
   const isLate = seen.records.some(({ outcomes }) => outcomes.some(isTimeout))
   return {
-    ms: rounded(seen.ms),
+    ms: inTenths(seen.ms),
     statements: statementsOf(plan).length,
     features: featuresOf(plan, seen, functions),
     ...(isLate && { timedOutMs: settings.timeoutMs }),
@@ -155,10 +156,6 @@ async function observe(
 
 /** A case that takes longer than this is certainly slow, and is not timed a second time. */
 const TIMED_AGAIN_MS_MAX = 2000
-
-function rounded(ms: number): number {
-  return Math.round(ms * 10) / 10
-}
 
 export function candidatesOf(
   files: readonly MinimizedFile[],
