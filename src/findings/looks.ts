@@ -264,8 +264,9 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
   // In a text of several statements, `shows` may be of another one than that with the error.
   'error-class': ({ fault }) => fault,
   type: ({ fault }) => fault,
-  // Several oracles notice that an error aborts its transaction, each in its own words.
+  // Several oracles notice what an error does to its transaction, each in its own words.
   status: ({ change }) => change?.startsWith('an error ') && change,
+  tag: ({ shows }) => /^ROLLBACK\b.* became COMMIT$/s.test(shows) && 'committed after an error',
 }
 
 /** A NULL or a string has the same bytes in both formats, so one wrong description shows in two ways. */

@@ -110,10 +110,8 @@ function distances({ plan, reference, subject }: Evidence, profile: Profile): nu
     const [left, right] = [reference.records[at]?.outcomes, subject.records[at]?.outcomes]
     if (step.kind !== 'statement' || !left || !right) return DISTANCE.none
     if (left.length !== right.length) return DISTANCE.rows
-    return Math.max(
-      0,
-      ...left.map((one, index) => distanceOf(step.statement, one, right[index], profile)),
-    )
+    const all = left.map((one, index) => distanceOf(step.statement, one, right[index], profile))
+    return all.reduce((most, one) => Math.max(most, one), DISTANCE.none)
   })
   return [...steps, isStateParted(reference, subject) ? DISTANCE.rows : DISTANCE.none]
 }

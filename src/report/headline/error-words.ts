@@ -55,7 +55,11 @@ function afterOwnError(finding: Headlined): string | undefined {
 }
 
 export function hangText(finding: Headlined): string {
-  return `${finding.mismatch.subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`
+  const { reference, subject } = finding.mismatch
+  const isFlushed = /messages=\w*H/.test(stepOf(finding)?.delivery ?? '')
+  if (isFlushed && /^error (?!not-sent)/.test(reference))
+    return `an error does not come to a client that waits for it after a Flush${withDelivery(stepOf(finding))}`
+  return `${subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`
 }
 
 /** Where the reference has stopped at a cancel request, and the subject has ended well or not at all. */

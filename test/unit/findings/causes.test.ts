@@ -222,6 +222,16 @@ test('an error without a name in it is one cause, in place of rows and of anothe
   expect(causesOf(undue, other('it is aborted'), other('it is full'))).toEqual([0, 0, 2])
 })
 
+test('a failed transaction that is answered as committed is one cause in the words of any oracle', () => {
+  const tag = (shows: string) => ['SELECT 0 + 1;', { kind: 'tag', shows, uses: ['+'] }] as const
+  const all = [
+    'ROLLBACK, behind error x became COMMIT',
+    'ROLLBACK became COMMIT',
+    'SELECT became SET',
+  ]
+  expect(causesOf(...all.map(tag))).toEqual([0, 0, 2])
+})
+
 test('a statement that fails does not explain an error after it has succeeded', () => {
   const error = { kind: 'outcome' } as const
   const texts = ['SET a = 0;', `${TABLE} SET b = 0;`, 'SET c = 0; BEGIN;']

@@ -827,3 +827,10 @@ test('a list that comes in two notations is not called a wrong value', () => {
     "lists come as PostgreSQL's arrays and in DuckDB's brackets: sent in two ways, ({}) became ([]) at FROM t",
   )
 })
+
+test('an error that does not come after a Flush is named so', () => {
+  const step = { text: 'FROM none', delivery: 'extended messages=PDHBE' }
+  expect(headline({ mismatch: 'hang', reference: 'error catalog: no' }, step)).toBe(
+    'an error does not come to a client that waits for it after a Flush in the extended protocol with the messages Parse, Describe, Flush, Bind, Execute',
+  )
+})
