@@ -207,7 +207,7 @@ export class Causes {
   private explainByCase(id: string, traits: Traits, isOnlyBehind: boolean): void {
     const { finding, key, features, needs, type, sent, computed, faults, write } = traits
     const { plan } = finding.case
-    // A statement that fails says nothing of a case in which it succeeds and a later one fails.
+    // An error at a SET does not explain a case in which the SET succeeds and a later statement fails.
     const family = traits.refusals.length > 0 ? traits.refusals : [traits.family]
     const isFirst = id === finding.id
     this.explain(id, [

@@ -30,7 +30,7 @@ export function symptomsOf(key: DifferenceKey): readonly Look[] {
   return [...both, alwaysOf(key), alwaysOf(asUndue(key)), silenceOf(key)]
 }
 
-/** An error that comes in place of rows also comes in place of other errors. */
+/** Treats a wrong error as an error in place of rows, so that one message has one cause in both places. */
 function asUndue(key: DifferenceKey): DifferenceKey {
   const change = key.change?.replace(/^another error/, 'an error')
   return key.kind === 'error-class' ? { ...key, kind: 'outcome', change } : key

@@ -86,13 +86,13 @@ export function statementsOf(plan: Plan): readonly Statement[] {
   return plan.steps.flatMap((step) => (step.kind === 'statement' ? [step.statement] : []))
 }
 
-/** Undefined for no step, and for one that only opens, closes or cancels. */
+/** Undefined if there is no such step, or if it only opens, closes or cancels. */
 export function statementAt({ steps }: Plan, stepIndex = -1): Statement | undefined {
   const step = steps[stepIndex]
   return step?.kind === 'statement' ? step.statement : undefined
 }
 
-/** Each step keeps its index. Where `change` gives nothing, it stays the same object. */
+/** Changes the statements of a plan. Each step keeps its index, and one for which `change` returns no statement is left as it is. */
 export function mapStatements(
   plan: Plan,
   change: (statement: Statement, stepIndex: number) => Statement | false | undefined,

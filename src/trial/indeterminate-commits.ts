@@ -104,7 +104,7 @@ function keyOf({ oracle, label, after, session, statement }: Check): string {
 /** How far an answer is from the right one. An endpoint that describes every column as text differs from both runs in every read. */
 const DISTANCE = { none: 0, reporting: 1, values: 2, rows: 3 }
 
-/** For each step, and then for the end state. */
+/** The distance between the two sides at each step, and then in the end state. */
 function distances({ plan, reference, subject }: Evidence, profile: Profile): number[] {
   const steps = plan.steps.map((step, at) => {
     const [left, right] = [reference.records[at]?.outcomes, subject.records[at]?.outcomes]

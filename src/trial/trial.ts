@@ -256,7 +256,7 @@ const CHECKPOINTS_MAX = 1
 export const CHECKPOINTS_EVERYWHERE = 500
 
 export interface OneSide {
-  /** A new one, unless two executions share it. */
+  /** Without it, the execution gets a new scope. */
   readonly scope?: Scope
   readonly settings: TrialSettings
   /** The oracles that judge the execution. They decide whether end states are read and which checks are sent. */

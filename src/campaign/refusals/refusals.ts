@@ -169,7 +169,7 @@ export class Refusals {
   }
 }
 
-/** What takes other code in a server than the plain delivery does, and its words in a report. */
+/** The forms of a delivery for which a server has separate code, each with its words in a report. */
 function formsOf(delivery: Delivery): readonly (readonly [need: string, words: string])[] {
   return [
     [`wire:${delivery} results`, 'binary results'],

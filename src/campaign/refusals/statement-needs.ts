@@ -15,7 +15,7 @@ const ANY_FUNCTION = { has: (name: string) => !isKeyword(name) } as unknown as F
  */
 const NOT_SENT = /^compare:|beside others$|^parameter:.* (?:\d|later)$|^delivery:(?:.* )?simple$/
 
-/** The need of a step at which the reference gives an error. */
+/** Marks a step at which the reference gives an error. A server may lose connections only at such steps. */
 export const FAILS = 'result:error'
 
 /**

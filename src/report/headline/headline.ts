@@ -76,7 +76,7 @@ export function headlineOf(asLogged: Headlined): string {
   return clipped + rewriteOf(finding) + reachOf(finding, said)
 }
 
-/** It does not say that the client suffers: one may ignore the error, or send other messages for the reduced statement. */
+/** The headline does not claim that the real client fails. It may ignore the error, or send other messages for the reduced statement. */
 function driverOf(finding: Headlined): string | undefined {
   const { driver } = (finding.mismatch.stepIndex !== undefined && stepOf(finding)) || {}
   return driver && `in a session like that of the client ${driver}`
