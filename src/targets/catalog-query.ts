@@ -30,8 +30,7 @@ function inScope(schema: string): string {
  */
 export function catalogQuery(schema: string): string {
   const where = `WHERE ${inScope(schema)}`
-  return `
-SELECT 'database', database_name, '', database_name, 'readonly=' || readonly::VARCHAR
+  return `SELECT 'database', database_name, '', database_name, 'readonly=' || readonly::VARCHAR
 FROM duckdb_databases() WHERE starts_with(database_name, ${quoteString(`${schema}_`)})
 UNION ALL
 SELECT 'schema', database_name, schema_name, schema_name, coalesce(comment::VARCHAR, '')

@@ -14,12 +14,12 @@ type StoredTable = CatalogEntry & { readonly columns: readonly StoredColumn[] }
 function contentsQuery(scope: string, tables: readonly StoredTable[]): string {
   return tables
     .map(
-      ({ database, schema, name, columns }, i) => `
-SELECT '${i}', count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))
+      ({ database, schema, name, columns }, i) =>
+        `SELECT '${i}', count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))
 FROM (SELECT replace(${rowText('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
   FROM ${quoteIdentifier(database)}.${quoteIdentifier(schema)}.${quoteIdentifier(name)} AS goldeneye_row)`,
     )
-    .join('\nUNION ALL')
+    .join('\nUNION ALL\n')
 }
 
 /** Runs one statement of this program's own; what the endpoint says is the outcome. */
@@ -31,7 +31,7 @@ export interface StateScope {
   readonly mayHaveMacros: boolean
 }
 
-/** The state of a scope on one node: two queries, none of them changes anything. */
+/** The state of a scope on one node, by two queries. Each begins with SELECT, because a server may look at nothing else. */
 export async function readState(
   node: string,
   { schema, mayHaveMacros }: StateScope,
@@ -108,7 +108,7 @@ function unavailable(node: string, what: string, outcome: Outcome): StateUnavail
 function whyOf(outcome: Outcome): string {
   if (outcome.kind === 'error') return outcome.message
   if (outcome.kind === 'violation') return outcome.what
-  return outcome.kind === 'unknown' ? outcome.detail : ''
+  return outcome.kind === 'unknown' ? outcome.detail : 'no result set came'
 }
 
 /** All columns are texts, whatever types the endpoint gives them. */

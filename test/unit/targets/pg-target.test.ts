@@ -176,6 +176,14 @@ test("a server that ends the connection when it is to send DuckDB's types still 
   expect([profile.capabilities.has('duckdb-types'), server.times]).toEqual([true, 0])
 })
 
+test('the state is read from a server that knows a query only by its first word', async () => {
+  const server = await unrulyServer({ does: 'hangs up', at: /^Q.{4}\s/s })
+  const target = await openTarget(server.port)
+  await target.reset(SCOPE)
+  await send(await target.open('any', SCOPE), 'CREATE TABLE t (i INT); CREATE TABLE u (i INT)')
+  expect(await target.state(SCOPE)).toMatchObject([{ kind: 'state' }])
+})
+
 describe('what is dropped', () => {
   test('is the scope and what carries its name, and nothing else', async () => {
     const { server, target, session } = await freshSession()
