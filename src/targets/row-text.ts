@@ -1,5 +1,5 @@
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
-import { type DuckType, parseDuckType } from '../types/duck-type.js'
+import { anyDuckType, type DuckType } from '../types/duck-type.js'
 
 export interface StoredColumn {
   readonly name: string
@@ -15,18 +15,9 @@ const BETWEEN_PARTS = 'chr(31)'
 /** A nested value is made of its parts, because DuckDB quotes texts within one by rules that change with versions. */
 export function rowText(table: string, columns: readonly StoredColumn[]): string {
   const texts = columns.map(({ name, type }) =>
-    textOf(`${table}.${quoteIdentifier(name)}`, typeOf(type), 1),
+    textOf(`${table}.${quoteIdentifier(name)}`, anyDuckType(type), 1),
   )
   return `concat_ws(${BETWEEN_COLUMNS}, ${texts.join(', ')})`
-}
-
-/** A type that cannot be read has a name of its own, and its values are taken as DuckDB writes them. */
-function typeOf(name: string): DuckType {
-  try {
-    return parseDuckType(name)
-  } catch {
-    return { id: 'SCALAR', name }
-  }
 }
 
 /** `depth` numbers the variables, so that a list within a list has another one. */

@@ -34,6 +34,15 @@ export function parseDuckType(name: string): DuckType {
   return type
 }
 
+/** For a name from a user or a server. One that cannot be parsed counts as a plain type that nobody knows. */
+export function anyDuckType(name: string): DuckType {
+  try {
+    return parseDuckType(name)
+  } catch {
+    return { id: 'SCALAR', name }
+  }
+}
+
 /** Without parameters, as in profiles: `DECIMAL`, `TIMESTAMP WITH TIME ZONE`. */
 export function typeKey(type: DuckType): string {
   if (type.id !== 'SCALAR') return type.id

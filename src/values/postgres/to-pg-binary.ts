@@ -1,5 +1,5 @@
 import type { Cell } from '../../model/outcome.js'
-import { type DuckType, parseDuckType, typeKey } from '../../types/duck-type.js'
+import { anyDuckType, type DuckType, typeKey } from '../../types/duck-type.js'
 import { COUNTERPARTS, type PgKind, type PostgresCounterpart } from '../../types/sql-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../canonical-tree.js'
 import { textReader } from './from-pg-text.js'
@@ -19,7 +19,7 @@ export function pgBinaryParameter(
   type: string,
   text: string | null,
 ): PgBinaryParameter | undefined {
-  const duckType = parseDuckType(type)
+  const duckType = anyDuckType(type)
   if (duckType.id === 'LIST' || duckType.id === 'ARRAY') return arrayParameter(duckType, text)
   const form = COUNTERPARTS.get(typeKey(duckType))
   if (!form) return undefined

@@ -9,6 +9,7 @@ test.each([
   ['extended', 'TINYINT', '127.0.0.1:5432', true],
   ['extended declared=0', 'INTEGER', '127.0.0.1:5432', true],
   ['extended params=binary', 'DATE', '127.0.0.1:5432', undefined],
+  ['extended params=binary', 'NO SUCH(', '127.0.0.1:5432', true],
   ['extended', 'TINYINT', IN_PROCESS, undefined],
 ])(
   '%s with a parameter of type %s at %s is undeclared: %s',
