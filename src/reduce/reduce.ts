@@ -1,5 +1,5 @@
 import type { Case } from '../model/case.js'
-import type { Plan } from '../model/plan.js'
+import { type Plan, statementAt } from '../model/plan.js'
 import { splitStatements } from '../sql/split.js'
 import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
@@ -15,7 +15,7 @@ import {
   sweepSteps,
 } from './steps.js'
 import { sweep } from './sweep.js'
-import { textOfStep, withText } from './with-text.js'
+import { withText } from './with-text.js'
 
 export interface Reduction {
   readonly case: Case
@@ -124,7 +124,7 @@ function whatMattered(search: Search, options: ReduceOptions): readonly FailedRe
 async function fewerStatements(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { plan } = search
-    const all = splitStatements(textOfStep(plan, index) ?? '').map(({ text }) => text)
+    const all = splitStatements(statementAt(plan, index)?.sql ?? '').map(({ text }) => text)
     if (all.length < 2) continue
     await sweep(search, all, (kept) => withText(plan, index, kept.join('; ')))
   }

@@ -3,10 +3,6 @@ import type { Statement } from '../model/statement.js'
 import { tokenize } from '../sql/lexer.js'
 import { replaceNumbered } from '../sql/parameters.js'
 
-export function textOfStep(plan: Plan, stepIndex: number): string | undefined {
-  return statementAt(plan, stepIndex)?.sql
-}
-
 /** Also changes the steps that send the same statement in other ways. Undefined if it has a text for PostgreSQL. */
 export function withText(plan: Plan, stepIndex: number, sql: string | undefined): Plan | undefined {
   const { same, sql: before, postgres } = statementAt(plan, stepIndex) ?? {}

@@ -1,4 +1,4 @@
-import { mapStatements, type Plan } from '../../model/plan.js'
+import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { placedTokens } from '../../sql/placed-tokens.js'
@@ -6,7 +6,7 @@ import { rowsOfValues } from '../../sql/values-rows.js'
 import { type CopyPieces, copyPieces } from '../../wire/client/copy-pieces.js'
 import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
-import { textOfStep, withText } from '../with-text.js'
+import { withText } from '../with-text.js'
 
 /** Removes rows from the data of each COPY FROM STDIN, then columns from its list and from the data. */
 export async function reduceCopiedRows(search: Search): Promise<void> {
@@ -71,7 +71,7 @@ const ROWS_MIN = 100
 export async function reduceInsertedRows(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { plan } = search
-    const sql = textOfStep(plan, index) ?? ''
+    const sql = statementAt(plan, index)?.sql ?? ''
     const rows = insertedRows(sql)
     const [first, last] = [rows[0], rows.at(-1)]
     if (!first || !last || rows.length < ROWS_MIN) continue

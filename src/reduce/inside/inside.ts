@@ -1,10 +1,10 @@
-import { mapStatements, type Plan } from '../../model/plan.js'
+import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText, type SyntaxTree } from '../../sql/peg/parse.js'
 import { charsOf, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
 import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
-import { textOfStep, withText } from '../with-text.js'
+import { withText } from '../with-text.js'
 import { columnRemovals, reduceColumns } from './columns.js'
 import { copiedRowRemovals, reduceCopiedRows, reduceInsertedRows } from './copied-rows.js'
 import { edited, layOut } from './edits.js'
@@ -44,7 +44,7 @@ function whereThereIsOne(phase: (search: Search, grammar: Grammar) => Promise<vo
 
 async function insertPlainly(search: Search, grammar: Grammar): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
-    const tree = parseText(textOfStep(search.plan, index) ?? '', grammar)
+    const tree = parseText(statementAt(search.plan, index)?.sql ?? '', grammar)
     const edits = tree ? plainValues(tree) : []
     const plan = tree && withText(search.plan, index, edited(tree.sql, edits))
     if (plan && edits.length > 0) await search.attempt(plan)
@@ -78,7 +78,7 @@ async function reduceText(search: Search, index: number, grammar: Grammar | unde
   const groupsIn = lastOnly((sql) => groupsOf(sql, grammar))
   for (let at = 0; !search.isStopped; at += 1) {
     const base = search.plan
-    const sql = textOfStep(base, index)
+    const sql = statementAt(base, index)?.sql
     const group = sql === undefined ? undefined : groupsIn(sql)[at]
     if (!group) return
     const items = [...group.labels.keys()]
@@ -95,7 +95,7 @@ async function simplifyText(search: Search, index: number, grammar: Grammar): Pr
   })
   for (let at = 0; !search.isStopped; at += 1) {
     const { plan } = search
-    const sql = textOfStep(plan, index)
+    const sql = statementAt(plan, index)?.sql
     const { tree, places, isSensible } = (sql === undefined ? undefined : placesIn(sql)) ?? {}
     const place = places?.[at]
     if (!place || !tree || !isSensible) return
@@ -112,7 +112,7 @@ export function* insideRemovals(plan: Plan, grammar: Grammar | undefined) {
   yield* copiedRowRemovals(plan)
   if (grammar) yield* columnRemovals(plan, grammar)
   for (let index = plan.steps.length - 1; index >= 0; index -= 1) {
-    const sql = textOfStep(plan, index)
+    const sql = statementAt(plan, index)?.sql
     for (const { labels, textWith } of sql === undefined ? [] : groupsOf(sql, grammar)) {
       const all = [...labels.keys()]
       for (const [item, what] of [...labels.entries()].toReversed()) {

@@ -1,4 +1,4 @@
-import { mapStatements, type Plan } from '../../model/plan.js'
+import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
@@ -6,7 +6,7 @@ import { placedTokens } from '../../sql/placed-tokens.js'
 import { callAround } from '../../sql/read-paths.js'
 import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
-import { textOfStep, withText } from '../with-text.js'
+import { withText } from '../with-text.js'
 import { isTextual, simplestText } from './simplest.js'
 
 interface Value {
@@ -134,10 +134,10 @@ async function eachToken(
   shrink: (token: Token, planWith: (text: string) => Plan | undefined) => Promise<void>,
 ): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
-    const tokens = () => find(textOfStep(search.plan, index) ?? '')
+    const tokens = () => find(statementAt(search.plan, index)?.sql ?? '')
     for (let at = 0; at < tokens().length; at += 1) {
       const { plan } = search
-      const sql = textOfStep(plan, index) ?? ''
+      const sql = statementAt(plan, index)?.sql ?? ''
       const token = tokens()[at] as Token
       const [before, behind] = [
         sql.slice(0, token.start),
