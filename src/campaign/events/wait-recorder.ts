@@ -83,11 +83,14 @@ export class WaitRecorder {
   }
 }
 
-/** Why the last request was not answered, if it began after the last answer to anybody. */
+/** Why the last request was not answered, if it began after the last answer to anybody. A statement may end only its own session. */
 function lastWordsOf(waits: readonly ClientWait[]): string | undefined {
   const answeredNs = latestOf(waits.filter(isAnswered).map((one) => one.completedNs))
-  const outcome = waits.findLast((one) => one.invokedNs > answeredNs && !isCut(one))?.outcome
-  return outcome?.kind === 'unknown' ? outcome.detail : undefined
+  const silent = waits.filter((one) => one.invokedNs > answeredNs && !isCut(one))
+  const { outcome, what } = silent.at(-1) ?? {}
+  if (outcome?.kind !== 'unknown') return undefined
+  const isOfAll = what === CONNECT || outcome.isSent === false || outcome.reason === 'timeout'
+  return isOfAll ? outcome.detail : undefined
 }
 
 /** An endpoint that stops a statement when the time of the run is over has answered, too. */

@@ -7,6 +7,7 @@ import type { EventBody } from '../../../../src/report/events.js'
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
 const SILENT: Unknown = { kind: 'unknown', reason: 'timeout', detail: 'no answer in 30000 ms' }
+const CLOSED: Unknown = { kind: 'unknown', reason: 'connection-lost', detail: 'it was closed' }
 const CUT: Unknown = { ...SILENT, detail: 'the time was over', isCut: true }
 
 /** Sessions that connect one after the other. Then each waits for the answer to a statement. */
@@ -38,6 +39,7 @@ function incidentsOf(...groups: readonly (readonly ClientEvent[])[]): readonly s
 test.each([
   { who: 'answers everybody', answers: [DONE, DONE], reported: [] },
   { who: 'answers nobody', answers: [SILENT, SILENT], reported: [SILENT.detail] },
+  { who: 'closes the connections of two statements', answers: [CLOSED, CLOSED], reported: [] },
   { who: 'had no time to answer', answers: [CUT, CUT], reported: [] },
   { who: 'stops one statement when the time is over', answers: [SILENT, CUT], reported: [] },
   {
