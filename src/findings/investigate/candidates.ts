@@ -4,7 +4,7 @@ import { groupBy } from '../../model/group-by.js'
 import { type History, hasAnswer } from '../../model/history.js'
 import { type Plan, type Step, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
-import type { Oracle } from '../../model/verdict.js'
+import type { MismatchKind, Oracle } from '../../model/verdict.js'
 import type { CandidateResult, StillFails } from '../../reduce/search.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -91,23 +91,29 @@ export function candidateRunner(
 
 const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run any more' }
 
-/** A list of databases, schemas or tables that is not limited to those of the case. Any two servers have other ones. */
-function listsWholeServer(plan: Plan): boolean {
-  const lists =
-    /\b(?:duckdb_(?:databases|schemas|tables|views|columns)|information_schema|pg_catalog)\b/i
-  return statementsOf(plan).some(({ sql }) => lists.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql))
+/** Plans to which a healthy server may answer otherwise than the reference. A reduction must not make one of them. */
+const MAY_DIFFER: Readonly<Record<string, (plan: Plan, kind: MismatchKind) => boolean>> = {
+  // Any two servers have other databases, schemas and tables.
+  'it lists what else the server has': (plan, kind) =>
+    gravityOf(kind) === gravityOf('value') &&
+    statementsOf(plan).some(({ sql }) => LISTS.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql)),
+  // DuckDB accepts a DEALLOCATE without a PREPARE, and PostgreSQL does not.
+  'nothing is prepared': (plan) => {
+    const kinds = statementsOf(plan).map(({ sql }) => statementKind(sql))
+    return kinds.includes('DEALLOCATE') && !kinds.includes('PREPARE')
+  },
+  // A statement keeps its `@compare rows=ordered` when it loses its ORDER BY.
+  'no ORDER BY is left': (plan, kind) =>
+    kind === 'order' &&
+    !statementsOf(plan).some(({ sql, compare }) => compare && /\bORDER\s+BY\b/i.test(sql)),
+  // DuckDB takes it for an INTEGER, and PostgreSQL for a text.
+  'a NULL has no type': (plan, kind) =>
+    kind === 'type' &&
+    statementsOf(plan).some(({ sql }) => /^SELECT NULL(?: (?:AS )?\w+)?$/i.test(sql)),
 }
 
-/** DuckDB accepts a DEALLOCATE without a PREPARE and PostgreSQL does not, so a server may refuse it without the fault in question. */
-function deallocatesNothing(plan: Plan): boolean {
-  const kinds = statementsOf(plan).map(({ sql }) => statementKind(sql))
-  return kinds.includes('DEALLOCATE') && !kinds.includes('PREPARE')
-}
-
-/** A statement keeps its `@compare rows=ordered` when it loses its ORDER BY, and then any order is right. */
-function isOrdered(plan: Plan): boolean {
-  return statementsOf(plan).some(({ sql, compare }) => compare && /\bORDER\s+BY\b/i.test(sql))
-}
+const LISTS =
+  /\b(?:duckdb_(?:databases|schemas|tables|views|columns)|information_schema|pg_catalog)\b/i
 
 /** Whether one way to send a statement was changed without the others, and no answer of the reference shows that they still mean the same. */
 function isChangedApart(plan: Plan, original: Plan, { records }: History): boolean {
@@ -128,12 +134,9 @@ function refusal(
   { signature, original }: CandidateSettings,
 ): string | undefined {
   if (isAbsent(reference.target)) return undefined
-  const isOfValues = gravityOf(signature.mismatch) === gravityOf('value')
-  if (isOfValues && listsWholeServer(plan) && !listsWholeServer(original.plan))
-    return 'it lists what else the server has'
-  if (deallocatesNothing(plan) && !deallocatesNothing(original.plan)) return 'nothing is prepared'
-  if (signature.mismatch === 'order' && isOrdered(original.plan) && !isOrdered(plan))
-    return 'no ORDER BY is left'
+  for (const [because, mayDiffer] of Object.entries(MAY_DIFFER))
+    if (mayDiffer(plan, signature.mismatch) && !mayDiffer(original.plan, signature.mismatch))
+      return because
   if (signature.blamesReference?.(plan, reference)) return 'the reference shows it, too'
   const anew = failsAnew(plan, reference, signature)
   if (anew) return refusedByReference(plan, reference, anew)

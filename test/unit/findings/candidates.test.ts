@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { signatureOf } from '../../../src/findings/identity/signature.js'
 import { candidateRunner } from '../../../src/findings/investigate/candidates.js'
+import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { execute, judged, mismatchOf } from '../../../src/trial/trial.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'
@@ -14,7 +16,7 @@ const oracles = [state]
 const sidesOf = () => ({ reference: duckdbs.reference, subject: duckdbs.honest, profile: duckdb })
 
 /** The end states of two texts, one on each side and each in a scope of its own. */
-async function apart(ours: string, theirs: string) {
+async function apart(ours: string, theirs: string, oracles: readonly Oracle[] = [state]) {
   const sides = sidesOf()
   const { plan } = parseCase(ours, 'a.sql')
   const side = () => ({ scope: settings.nextScope(), settings, oracles, profile: undefined })
@@ -39,4 +41,21 @@ test('a candidate that stores the name of its scope shows nothing on two healthy
     fails: false,
     instead: 'both sides agree',
   })
+})
+
+test('a wrong type is not reduced to a bare NULL, which PostgreSQL describes as text', async () => {
+  const trial = await apart('SELECT 0;', 'SELECT 0::BIGINT;', [differential])
+  const found = mismatchOf(trial)
+  if (!found) throw new Error('the types do not differ')
+  const signature = signatureOf({ ...found, trial }, duckdb)
+  const original = parseCase('SELECT 0;', 'a.sql')
+  const options = { original, signature, oracles: [differential], settings, attempts: () => 1 }
+  const { stillFails } = candidateRunner([sidesOf()], options)
+  const answers = []
+  for (const text of ['SELECT NULL;', 'SELECT NULL::INTEGER;'])
+    answers.push(await stillFails(parseCase(text, 'a.sql'), 0))
+  expect(answers).toMatchObject([
+    { instead: 'a NULL has no type' },
+    { instead: 'both sides agree' },
+  ])
 })
