@@ -112,10 +112,10 @@ function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {
   return isAsked && mismatch.mismatch === 'value' && !mismatch.subject.includes('${schema}')
 }
 
-/** A pool that does not reset its connections has the table from an earlier run, so the smallest case does not show where it came from. */
+/** A pool that does not reset its connections has the table or macro from an earlier run, so the smallest case does not show where it came from. */
 function isInherited({ plan, subject }: Evidence): boolean {
   const [last, ...before] = statementsOf(plan).toReversed()
-  const isMade = last?.delivery === 'simple' && /^CREATE TEMP\w* TABLE [^;]*$/i.test(last.sql)
+  const isMade = last?.delivery === 'simple' && /^CREATE TEMP[^;]*$/i.test(last.sql)
   if (!isMade || before.some(({ sql }) => /\bTEMP/i.test(sql))) return false
   return /already exists/.test(errorIn(subject.records[plan.steps.length - 1]) ?? '')
 }
