@@ -12,7 +12,7 @@ function hollowCommits({ hollow }: CommitProtocolTrace): readonly Mismatch[] {
     mismatch: 'tag',
     stepIndex,
     summary:
-      'the COMMIT of a transaction that had failed is answered as a commit: a DuckLake client believes that it has committed',
+      'the COMMIT of a transaction that had failed is answered as a commit: the client believes that it has committed',
     reference: `ROLLBACK, behind ${describeOutcome(because)}`,
     subject: tag ?? '',
     ignored: [],

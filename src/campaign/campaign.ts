@@ -293,7 +293,8 @@ class Campaign {
   }
 
   private async runTogether(cases: PlannedCase[], ran: Map<PlannedCase, CaseRun>): Promise<void> {
-    const { lanes = [], stop, nowMs, oracles, refusals, grammar, settings } = this.options
+    const { lanes = [], stop, nowMs, oracles, refusals, grammar } = this.options
+    const settings = { ...this.options.settings, onStep: this.findings.settings.onStep }
     let isDifferent = false
     await runAtOnce([...cases], {
       ...{ lanes, oracles, refusals, grammar, settings, nowMs },

@@ -30,17 +30,21 @@ export interface Execution extends PostgresEmulation {
   readonly allowedRows?: AllowedRowsFinder
   /** Called as soon as a connection is lost while the plan uses it, with the records up to there. */
   readonly onLost?: (lost: LostConnection) => void
+  /** Called after each step. A server may answer it and end a moment later. */
+  readonly onStep?: (progress: PlanProgress) => void
   /** Called where the limits' signal was aborted before a statement was answered. */
   readonly onCut?: (lost: LostConnection) => void
   /** Called each time that clients which ran at once have ended, however that happened. */
   readonly onClients?: (group: ClientGroup) => void
 }
 
-/** A connection that was lost while a plan used it. The last record belongs to the statement that lost it. */
-export interface LostConnection {
+export interface PlanProgress {
   readonly plan: Plan
   readonly records: readonly StepRecord[]
 }
+
+/** A connection that was lost while a plan used it. The last record belongs to the statement that lost it. */
+export type LostConnection = PlanProgress
 
 /** Observes the execution of a plan on one target. An error that it throws ends the execution. */
 export interface ExecutionObserver {
@@ -126,6 +130,7 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
     const seen = { ...(allowed && { allowed }), ...(reports && { reports }) }
     const record = { stepIndex, session: step.session, ...reply, ...seen }
     records.push(record)
+    execution.onStep?.({ plan, records })
     losses.look({ plan, records })
     if (isCut(reply, execution.limits)) execution.onCut?.({ plan, records })
     if (isLostRead(step, reply) && (await sessions.replace(step.session, execution.limits))) {

@@ -102,7 +102,8 @@ export class Findings {
     this.writes = [...options.known.writes].map(([cause, kind]) => ({ cause, kind }))
     const writeDown = record.seen.bind(record)
     this.losses = new Losses(sides, options.oracles, options.known, writeDown)
-    this.settings = { ...options.settings, onLost: (lost) => this.lost(lost) }
+    const onStep = this.losses.answered.bind(this.losses)
+    this.settings = { ...options.settings, onStep, onLost: (lost) => this.lost(lost) }
     const { before = [] } = options
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
     const found = new RecordedCauses(this.causes, this.elsewhere)

@@ -1,11 +1,14 @@
 import type { LostConnection } from '../execute/execute.js'
 import { compareOutcomes } from '../judge/compare-outcomes.js'
 import { type Difference, describeOutcome } from '../judge/describe.js'
+import { LOST_SINCE } from '../model/diagnoses.js'
+import { TargetLost } from '../model/errors.js'
 import type { Evidence, History, StepRecord } from '../model/history.js'
 import type { Outcome } from '../model/outcome.js'
 import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
+import type { CutShort } from '../trial/cut-short.js'
 import { execute, judged, mismatchOf, type Sides, type TrialSettings } from '../trial/trial.js'
 import { culprit, type FoundMismatch } from './identity/signature.js'
 import { unanswered } from './unanswered.js'
@@ -63,4 +66,22 @@ export async function foundLoss(
   const mismatch = lossMismatch(loss, profile, reference.records[records.length - 1])
   const trial = { evidence, verdicts: [{ oracle: unanswered, verdict: mismatch }] }
   return { trial, oracle: unanswered, mismatch }
+}
+
+/** What was seen, and what has happened since. It claims no more than that. */
+export function observedText(
+  { summary }: Pick<Mismatch, 'summary'>,
+  because: CutShort | undefined,
+  isLast = true,
+): string {
+  if (!(because instanceof TargetLost))
+    return `${summary}; the time was over before it could be run again`
+  return isLast
+    ? `${summary}${LOST_SINCE}${lowerFirst(because.reason)}`
+    : `${summary}; the endpoint went on, and was lost before this could be run again`
+}
+
+/** Makes a reason such as `Nothing listens on ...` fit into a sentence. Names in capitals stay. */
+function lowerFirst(text: string): string {
+  return /^[A-Z][a-z]* /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
 }

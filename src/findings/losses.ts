@@ -1,19 +1,18 @@
-import type { LostConnection } from '../execute/execute.js'
+import type { LostConnection, PlanProgress } from '../execute/execute.js'
 import { isOutage } from '../judge/outage.js'
-import { clipLine } from '../model/clip.js'
-import { LOST_SINCE } from '../model/diagnoses.js'
 import { TargetLost } from '../model/errors.js'
 import type { History } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'
 import type { CaseId } from '../model/plan.js'
-import type { Mismatch, Oracle } from '../model/verdict.js'
+import type { Oracle } from '../model/verdict.js'
 import type { CutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import { type CaseDifference, differencesIn, isSurvived } from './differences.js'
 import { culprit } from './identity/signature.js'
-import { foundLoss, lossMismatch, lostStatement } from './loss.js'
+import { foundLoss, lossMismatch, lostStatement, observedText } from './loss.js'
+import { behind, isUnsentAlone } from './own-losses.js'
 import type { WaitingDifference } from './queue.js'
 import { isSureAtOnce, isUnanswered, unanswered } from './unanswered.js'
 
@@ -22,8 +21,6 @@ const SURVIVED_ENOUGH = 3
 
 /** When a statement was not answered this often in a run, that is a finding, even if it is answered when it is run again. */
 const LOST_OFTEN = 3
-
-const SENT_LENGTH_MAX = 200
 
 /** Called before anything else is done about a lost connection, because the server may never come back. */
 type WriteDown = (
@@ -53,6 +50,8 @@ export class Losses {
   private investigated: WaitingDifference | undefined
   /** The start of the latest case whose first statement succeeded. The subject was alive then. */
   private reachedNs = 0n
+  /** The latest plan, until a loss is put behind it. */
+  private last: PlanProgress | undefined
 
   constructor(
     private readonly sides: Sides,
@@ -69,6 +68,10 @@ export class Losses {
     this.from = from
   }
 
+  answered(progress: PlanProgress): void {
+    this.last = progress
+  }
+
   reached({ records: [first] }: History): void {
     if (first?.outcomes.some(isSuccess) && first.invokedNs > this.reachedNs)
       this.reachedNs = first.invokedNs
@@ -80,8 +83,11 @@ export class Losses {
     return isSurvived(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
   }
 
-  add(lost: LostConnection, from = this.from): void {
+  add(asLost: LostConnection, from = this.from): void {
     const { subject, profile } = this.sides
+    const lost = behind(this.last, asLost) ?? asLost
+    this.last = undefined
+    if (isUnsentAlone(lost)) return
     if (subject instanceof PatientTarget) subject.isSuspect = true
     if (this.investigated) return
     const text = lostStatement(lost)
@@ -150,18 +156,10 @@ export class Losses {
       .map((waiting) => {
         const isLast = interrupted.includes(waiting) || !this.isOutlived(waiting)
         const isFatal = isLast && because instanceof TargetLost
-        const seen = observedText(waiting.difference.mismatch, because, isLast)
-        return { waiting, observed: isFatal ? seen + this.sentBefore(waiting) : seen, isFatal }
+        const observed = observedText(waiting.difference.mismatch, because, isLast)
+        return { waiting, observed, isFatal }
       })
       .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
-  }
-
-  /** A statement of goldeneye's own seldom ends a server. The one before it, of a plan, is the better lead. */
-  private sentBefore(waiting: WaitingDifference): string {
-    const { subject } = this.sides
-    const sent = subject instanceof PatientTarget && isOwn(waiting) && subject.lastSent
-    if (!sent) return ''
-    return `; this is goldeneye's own statement, and the last one of a case was (${sent.delivery}) ${clipLine(sent.sql, SENT_LENGTH_MAX)}`
   }
 
   /** The loss that seemed harmless, if the subject has not been reachable after it. No case has it where an investigation sent it. */
@@ -187,30 +185,7 @@ function completedNsOf({ difference: { evidence, mismatch } }: WaitingDifference
   return evidence.subject.records[mismatch.stepIndex ?? -1]?.completedNs ?? 0n
 }
 
-/** Statements of goldeneye's own have no time. */
-function isOwn(waiting: WaitingDifference): boolean {
-  return waiting.difference.mismatch.stepIndex !== undefined && completedNsOf(waiting) === 0n
-}
-
 /** Whether the subject stays reachable when it loses a connection. */
 function areSurvived({ survived, hasBeenAway }: PatientTarget): boolean {
   return survived >= SURVIVED_ENOUGH && !hasBeenAway
-}
-
-/** What was seen, and what has happened since. It claims no more than that. */
-export function observedText(
-  { summary }: Pick<Mismatch, 'summary'>,
-  because: CutShort | undefined,
-  isLast = true,
-): string {
-  if (!(because instanceof TargetLost))
-    return `${summary}; the time was over before it could be run again`
-  return isLast
-    ? `${summary}${LOST_SINCE}${lowerFirst(because.reason)}`
-    : `${summary}; the endpoint went on, and was lost before this could be run again`
-}
-
-/** Makes a reason such as `Nothing listens on ...` fit into a sentence. Names in capitals stay. */
-function lowerFirst(text: string): string {
-  return /^[A-Z][a-z]* /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
 }

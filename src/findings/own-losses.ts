@@ -1,4 +1,6 @@
-import type { LostConnection } from '../execute/execute.js'
+import { lostIn } from '../execute/ends-connection.js'
+import type { LostConnection, PlanProgress } from '../execute/execute.js'
+import { OWN_SESSION } from '../model/diagnoses.js'
 import type { TargetLost } from '../model/errors.js'
 import type { Unknown, Violation } from '../model/outcome.js'
 import { planOfStatements } from '../model/plan.js'
@@ -9,8 +11,7 @@ import { readOwnName } from '../targets/own-names.js'
 import type { Sides, TrialSettings } from '../trial/trial.js'
 import { findingEvents } from './finding-events.js'
 import { findingOf } from './investigate/finding.js'
-import { foundLoss } from './loss.js'
-import { observedText } from './losses.js'
+import { foundLoss, observedText } from './loss.js'
 
 /**
  * Collects statements of goldeneye's own that the subject never answered. Those from before the campaign are kept until
@@ -32,6 +33,7 @@ export class OwnLosses {
       this.listener(lost)
       return
     }
+    if (isUnsentAlone(lost)) return
     this.early.push(lost)
     this.onEarly(lost, this.early.length - 1)
   }
@@ -64,6 +66,28 @@ export function lossOfOwn(
     status: undefined,
   }))
   return { plan, records }
+}
+
+/** A statement that found the server down shows nothing by itself. */
+export function isUnsentAlone({ records: [only, ...more] }: LostConnection): boolean {
+  return only !== undefined && more.length === 0 && lostIn(only)?.isSent === false
+}
+
+/**
+ * A statement of goldeneye's own seldom ends a server. So it becomes the last step of the plan before it, and both are run again.
+ * Undefined for other losses, which have a time, and where that plan has lost a session itself.
+ */
+export function behind(last: PlanProgress | undefined, lost: LostConnection) {
+  const [own, step, session] = [lost.records[0], lost.plan.steps[0], OWN_SESSION]
+  if (!last || !step || own?.completedNs !== 0n || !lostIn(own)) return undefined
+  const { plan, records } = last
+  const isTaken = plan.sessions.some(({ name }) => name === session)
+  if (isTaken || plan.clients || records.some((one) => lostIn(one) && !one.isReopened))
+    return undefined
+  const sessions = [...plan.sessions, { name: session, node: 'leader' } as const]
+  const steps = [...plan.steps.slice(0, records.length), { ...step, session }]
+  const record = { ...own, stepIndex: records.length, session }
+  return { plan: { ...plan, sessions, steps }, records: [...records, record] }
 }
 
 function asWritten(sql: string): string {

@@ -1,5 +1,4 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
-import type { Statement } from '../model/statement.js'
 import type { Scope, Session, Target } from '../model/target.js'
 import { type Patience, untilBack } from '../targets/until-back.js'
 import { AnswerTimes, isAnswer } from './answer-times.js'
@@ -28,8 +27,6 @@ export class PatientTarget implements Target {
   survived = 0
   /** Whether the target was ever unreachable when a case began. */
   hasBeenAway = false
-  /** The latest statement of a plan. A server may answer it and end a moment later. */
-  lastSent: Statement | undefined
   private readonly times: AnswerTimes
 
   constructor(
@@ -87,7 +84,6 @@ export class PatientTarget implements Target {
   async open(...where: Parameters<Target['open']>) {
     const session = await this.times.asked(this.target.open(...where))
     return withSend(session, async (statement, limits) => {
-      this.lastSent = statement
       const reply = await this.times.send(session, statement, limits)
       if (this.patience.restart && reply.outcomes.some(({ kind }) => kind === 'unknown'))
         this.isSuspect = true

@@ -1,15 +1,10 @@
 import type { ClientPrograms } from '../execute/clients.js'
-import {
-  type Execution,
-  type ExecutionObserver,
-  executePlan,
-  type LostConnection,
-} from '../execute/execute.js'
+import { type Execution, type ExecutionObserver, executePlan } from '../execute/execute.js'
 import { allowedRowsFinder } from '../judge/determined/allowed/allowed-rows.js'
 import { serialise } from '../judge/serial/serialise.js'
 import { unrepeatedIn } from '../judge/unrepeated.js'
 import type { Check, CheckRecord } from '../model/check.js'
-import type { ClientEvent, ClientGroup } from '../model/client.js'
+import type { ClientEvent } from '../model/client.js'
 import type { Evidence, History } from '../model/history.js'
 import { UNDONE_BY } from '../model/node-control.js'
 import { isTimeout } from '../model/outcome.js'
@@ -34,8 +29,11 @@ export interface Sides {
   readonly profile: Profile
 }
 
+/** Only the executions on the subject call these. */
+type SubjectListeners = Pick<Execution, 'onLost' | 'onStep' | 'onCut' | 'onClients'>
+
 /** Settings that all executions of a campaign share. */
-export interface TrialSettings {
+export interface TrialSettings extends SubjectListeners {
   readonly timeoutMs: number
   readonly nowNs: () => bigint
   /** Returns a new scope for one case. */
@@ -55,12 +53,6 @@ export interface TrialSettings {
   readonly repeatsReference?: boolean
   /** Whether the subject runs a plan once more after a hang. Set while another mismatch is sought, of which that run says nothing. */
   readonly retriesHang?: boolean
-  /** Called as soon as the subject has lost a connection while a plan used it. */
-  readonly onLost?: (lost: LostConnection) => void
-  /** Called where the run's time ended before the subject had answered. */
-  readonly onCut?: (lost: LostConnection) => void
-  /** Called each time that clients which ran at once on the subject have ended. */
-  readonly onClients?: (group: ClientGroup) => void
   /** Observers for the execution of a plan, one for each side. */
   readonly watches?: { readonly reference: ExecutionObserver; readonly subject: ExecutionObserver }
 }
@@ -310,6 +302,7 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
     // Without a profile, the target is the subject.
     ...(profile === undefined && {
       onLost: settings.onLost,
+      onStep: settings.onStep,
       onCut: settings.onCut,
       onClients: settings.onClients,
     }),

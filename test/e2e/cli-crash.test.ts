@@ -82,6 +82,35 @@ test('a server that ends at a statement and comes back: confirmed, and made smal
   expect(closed?.case).toContain('INSERT INTO t0')
 })
 
+/** The last statement of its small question, so that only goldeneye's own statements come after it. */
+const LAST_OF_CASE = /SELECT 4\0/
+
+test.each([
+  ['stays away', [], undefined, /crash · the server is lost after SELECT 4\b/],
+  ['comes back', PATIENT, 100, /✗ \S+ +crash · .* after SELECT 4\b/],
+])(
+  'a server that ends after an answer and %s: the finding names that statement',
+  {
+    timeout: 900_000,
+  },
+  async (_, more, backAfterMs, headline) => {
+    const place = newPlace()
+    const server = await unrulyServer({ does: 'answers and ends', at: LAST_OF_CASE, backAfterMs })
+    const args = [
+      'run',
+      ...SEARCH.slice(2),
+      ...more,
+      '--max-findings',
+      '1',
+      '--subject',
+      server.url,
+    ]
+    const { code, stdout } = await goldeneye(place, args)
+    expect(stdout).toMatch(headline)
+    expect(code).toBe(1)
+  },
+)
+
 test('a statement that is never answered, where the reference answers it', {
   timeout: 900_000,
 }, async () => {

@@ -7,6 +7,8 @@ import { startServer } from '../unit/targets/lab-server.js'
 export type Manner =
   /** Its process ends: every connection is closed, and nothing listens. */
   | 'ends'
+  /** It sends the answer, and then its process ends. */
+  | 'answers and ends'
   /** It goes on listening, and closes each connection at its first query. */
   | 'serves nobody'
   /** Only the connection is closed. */
@@ -128,6 +130,8 @@ export class UnrulyServer {
       const before = answer
       answer = bytes
       if (!isBent) client.write(this.options.lacksSqlstate ? withoutSqlstate(bytes) : bytes)
+      else if (this.options.does === 'answers and ends')
+        client.write(bytes, () => bytes.includes('Z\0\0\0\x05') && void this.endAndComeBack())
       else if (this.options.does === 'answers late') client.write(before)
       else if (this.options.does === 'sends errors without SQLSTATE')
         client.write(withoutSqlstate(bytes))
@@ -178,6 +182,7 @@ export class UnrulyServer {
         return
       case 'does not answer':
         return
+      case 'answers and ends':
       case 'answers late':
       case 'fails when it is done':
       case 'sends errors without SQLSTATE':

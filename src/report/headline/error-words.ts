@@ -1,11 +1,19 @@
-import { LOST_SINCE } from '../../model/diagnoses.js'
+import { LOST_SINCE, OWN_SESSION } from '../../model/diagnoses.js'
 import { UNFINISHED } from '../../model/outcome.js'
 import type { Headlined } from './headline.js'
-import { atStatement, during, statementOf, stepOf, withDelivery } from './statement-words.js'
+import {
+  afterStep,
+  atStatement,
+  during,
+  isErrorDue,
+  statementOf,
+  stepOf,
+  withDelivery,
+} from './statement-words.js'
 
 /** The server's own words, without the class that goldeneye has given them. */
 function messageOf(error: string): string {
-  return error.replace(/^error (?:[^:]*: )?/, '')
+  return error.replace(/^error (?:[^:]*: )?/, '').trim() || 'it has no message'
 }
 
 const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
@@ -34,16 +42,20 @@ export function lostText(finding: Headlined): string {
   if (summary.startsWith('no session ')) return `no session can be opened: ${subject}`
   // The database may have crashed while the connection stays open.
   if (subject.includes('(crash)')) return `${summary}: ${statementOf(finding) || 'a statement'}`
+  const closed = finding.observed?.includes(LOST_SINCE)
+    ? 'the server is lost'
+    : 'the connection is closed'
   const [, error] = /^(error .*); unknown /.exec(stepOf(finding)?.subject ?? '') ?? []
-  if (error)
-    return `the connection is closed${during(finding)}, after the error: ${messageOf(error)}`
-  return afterOwnError(finding) ?? `the connection is closed${during(finding)}`
+  if (error) return `${closed}${during(finding)}, after the error: ${messageOf(error)}`
+  // A process may end a moment after the statement that has harmed it.
+  const before = afterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
+  if (stepOf(finding)?.session === OWN_SESSION && before) return `the server is lost${before}`
+  // The reduction puts such a query in place of one whose text does not matter.
+  const isAny = finding.reduced && /^SELECT \d$/.test(statementOf(finding))
+  return afterOwnError(finding) ?? `${closed}${during(finding)}${isAny ? before : ''}`
 }
 
-/**
- * A process may end a moment after the statement that has harmed it. Where nothing could be run again, an error that only the subject
- * gave at the step before is the better lead.
- */
+/** Where nothing could be run again, an error that only the subject gave at the step before is the better lead. */
 function afterOwnError(finding: Headlined): string | undefined {
   const { mismatch, steps = [], observed } = finding
   const stepIndex = (mismatch.stepIndex ?? 0) - 1
@@ -55,9 +67,9 @@ function afterOwnError(finding: Headlined): string | undefined {
 }
 
 export function hangText(finding: Headlined): string {
-  const { reference, subject } = finding.mismatch
+  const { subject } = finding.mismatch
   const isFlushed = /messages=\w*H/.test(stepOf(finding)?.delivery ?? '')
-  if (isFlushed && /^error (?!not-sent)/.test(reference))
+  if (isFlushed && isErrorDue(finding))
     return `an error does not come to a client that waits for it after a Flush${withDelivery(stepOf(finding))}`
   return `${subject.includes(UNFINISHED) ? UNFINISHED : 'no answer comes'}${during(finding)}`
 }

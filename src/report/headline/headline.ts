@@ -96,8 +96,14 @@ function rewriteOf({ rewritten }: Headlined): string {
   return text ? `; the server rewrites the statement to ${text}` : ''
 }
 
-/** Other settings than that of the smallest case may have their effect. */
-function diagnosisOf({ diagnosis, steps = [] }: Headlined): string | undefined {
+/** Other settings than that of the smallest case may have their effect. The only effect of a failed statement is on its transaction. */
+function diagnosisOf({ diagnosis, steps = [], mismatch }: Headlined): string | undefined {
+  const [, kind] = /^an earlier (.*) has no effect$/.exec(diagnosis ?? '') ?? []
+  const meant = steps
+    .slice(0, mismatch.stepIndex)
+    .filter(({ text }) => statementKind(text) === kind)
+  if (meant.length > 0 && meant.every(({ reference }) => reference.startsWith('error ')))
+    return 'an error does not abort its transaction'
   const names = steps.flatMap(({ text }) => SETTING.exec(text)?.[1] ?? [])
   const text = diagnosis && diagnosisText(diagnosis)
   return names.length === 1 ? text?.replace(/ SET(?= has no )/, ` SET ${names}`) : text

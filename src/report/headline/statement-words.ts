@@ -11,14 +11,16 @@ export const STATEMENT_LENGTH_MAX = 70
 
 /** Where it happens, with a space before it; empty where nothing is known of the case. */
 export function during(finding: Headlined): string {
-  const { reference } = finding.mismatch
-  // An answer that goldeneye could not read from the reference is no error.
-  const isError = /^error (?!not-sent)/.test(reference)
   // A query stands for any statement that fails.
   const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
-  if (isError)
+  if (isErrorDue(finding))
     return ` in place of an error${isAny ? withDelivery(stepOf(finding)) : atStatement(finding)}`
   return atStatement(finding)
+}
+
+/** An answer that goldeneye could not read from the reference is no error. */
+export function isErrorDue({ mismatch }: Headlined): boolean {
+  return /^error (?!not-sent)/.test(mismatch.reference)
 }
 
 /** The words of a `-- @delivery` line, as the documentation of PostgreSQL has them. */
@@ -115,7 +117,7 @@ function historyOf(finding: Headlined): string | undefined {
   // The reduction puts `SELECT 0` in place of a simple query whose text does not matter.
   if (last === 'SELECT 0' && !steps[before.length - 1]?.delivery) return 'a simple query'
   if (last === undefined || statementKind(last) === 'SELECT') return undefined
-  if (!OF_SESSION.test(last)) return last
+  if (!OF_SESSION.test(last)) return last + withDelivery(steps[before.length - 1])
   const kinds = before.map((text) => OF_SESSION.exec(text)?.[1] ?? statementKind(text))
   return kinds.filter((kind) => !kind.startsWith('CREATE')).join(', ')
 }

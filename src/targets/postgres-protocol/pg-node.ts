@@ -1,4 +1,4 @@
-import { isSuccess, type Outcome } from '../../model/outcome.js'
+import { isSuccess, type Outcome, type Unknown } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { statement } from '../../model/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -226,16 +226,24 @@ export class PgNode {
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       const lost = { kind: 'unknown', reason: 'connection-lost', detail: error.message } as const
+      // A server that ends between two statements loses no connection that is in use.
+      if (error.obstacle === 'absent' && this.link) {
+        this.link = undefined
+        this.report(sql, { ...lost, isSent: false })
+      }
       return earlierCrashIn(error.message) ?? lost
     }
   }
 
   private reported(sql: string, outcome: Outcome): Outcome {
+    if (outcome.kind === 'unknown' && outcome.isSent !== false) this.report(sql, outcome)
+    return outcome
+  }
+
+  private report(sql: string, outcome: Unknown): void {
     const { over, onUnanswered } = this.settings
     const isExpected = this.mayFail || over?.aborted || this.closing.signal.aborted
-    if (outcome.kind === 'unknown' && outcome.isSent !== false && !isExpected)
-      onUnanswered?.({ statements: [statement(sql)], outcome })
-    return outcome
+    if (!isExpected) onUnanswered?.({ statements: [statement(sql)], outcome })
   }
 
   private async isDown(): Promise<boolean> {

@@ -3,7 +3,7 @@ import { KnownDifferences } from '../../../src/findings/accepted/known-differenc
 import { Losses } from '../../../src/findings/losses.js'
 import { lossOfOwn } from '../../../src/findings/own-losses.js'
 import { TargetLost } from '../../../src/model/errors.js'
-import { planOfStatements } from '../../../src/model/plan.js'
+import { planOfStatements, statementsOf } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { PatientTarget } from '../../../src/trial/patient-target.js'
@@ -29,7 +29,8 @@ async function leftAfter(isGoneAtOnce: boolean) {
   )
   const sides = { reference: two.reference, subject, profile: duckdb }
   const losses = new Losses(sides, [], new KnownDifferences([]), () => undefined)
-  const run = (sql: string) => tryPlan(planOfStatements([statement(sql)]), sides, [], two.settings)
+  const settings = { ...two.settings, onStep: losses.answered.bind(losses) }
+  const run = (sql: string) => tryPlan(planOfStatements([statement(sql)]), sides, [], settings)
   for (const number of [1, 2, 3, 4, 5]) {
     await run(`SELECT 'of a case ${number}'`)
     await losses.beyond([], two.settings)
@@ -38,12 +39,15 @@ async function leftAfter(isGoneAtOnce: boolean) {
   if (!isGoneAtOnce) await run('SELECT 0')
   isGone = true
   await expect(run('SELECT 0')).rejects.toBe(GONE)
-  return (await losses.left([], two.settings, GONE)).map(({ observed }) => observed)
+  return (await losses.left([], two.settings, GONE)).map(({ observed, waiting }) => [
+    observed,
+    ...statementsOf(waiting.trial.evidence.plan).map(({ sql }) => sql),
+  ])
 }
 
 test('a lost connection that ends a server is reported, however many it has survived', async () => {
   expect(await leftAfter(true)).toEqual([
-    expect.stringMatching(/since then nothing listens; .* \(simple\) SELECT 'of a case 5'$/),
+    [expect.stringMatching(/since then nothing listens$/), "SELECT 'of a case 5'", 'SELECT 5'],
   ])
 })
 

@@ -4,6 +4,7 @@ import {
   FINITE,
   GOES_ON,
   LOST_SINCE,
+  OWN_SESSION,
   RAW_BYTES,
   UNQUOTED,
 } from '../../../src/model/diagnoses.js'
@@ -832,5 +833,53 @@ test('an error that does not come after a Flush is named so', () => {
   const step = { text: 'FROM none', delivery: 'extended messages=PDHBE' }
   expect(headline({ mismatch: 'hang', reference: 'error catalog: no' }, step)).toBe(
     'an error does not come to a client that waits for it after a Flush in the extended protocol with the messages Parse, Describe, Flush, Bind, Execute',
+  )
+})
+
+/** Steps as `session: text`, with the answer of both sides after an arrow. */
+function history(...lines: readonly string[]) {
+  const steps = lines.map((line) => {
+    const [, session = '', text = '', answer = 'done'] =
+      /^(\w+): (.*?)(?: -> (.*))?$/.exec(line) ?? []
+    return { session, text, reference: answer, subject: answer }
+  })
+  return { steps, stepIndex: steps.length - 1 }
+}
+
+test.each([
+  [
+    'the server is lost after INSERT INTO t VALUES (1)',
+    ['a: INSERT INTO t VALUES (1)', `${OWN_SESSION}: DROP SCHEMA s`],
+    {},
+  ],
+  [
+    'the connection is closed at SELECT 0 after a failed SELECT x',
+    ['a: SELECT x -> error binder: no', 'a: SELECT 0'],
+    { reduced: { minimal: true } },
+  ],
+  ['the server is lost at SELECT f()', ['a: SELECT f()'], { observed: `closed${LOST_SINCE}gone` }],
+])('a server that ends: %s', (expected, lines, more) => {
+  const { steps, stepIndex } = history(...lines)
+  expect(headline({ mismatch: 'crash', stepIndex }, {}, { steps, ...more })).toBe(expected)
+})
+
+test('a failed statement that has no effect has not aborted its transaction', () => {
+  const said = (answer: string) => {
+    const { steps, stepIndex } = history('a: BEGIN', `a: DROP TABLE u -> ${answer}`, 'a: FROM t')
+    const diagnosis = 'an earlier DROP TABLE has no effect'
+    return headline({ mismatch: 'order', stepIndex }, {}, { steps, diagnosis }).split(': ')[0]
+  }
+  expect([said('error catalog: no'), said('done')]).toEqual([
+    'an error does not abort its transaction',
+    'an earlier DROP TABLE has no effect',
+  ])
+})
+
+test('the statement before a plain query is named with its delivery', () => {
+  const { steps, stepIndex } = history('a: CREATE TABLE t (c INT)', 'a: SELECT 0 FROM t')
+  const sent = steps.map((one, at) => (at === 0 ? { ...one, delivery: 'extended' } : one))
+  const mismatch = { mismatch: 'outcome', stepIndex, subject: 'error internal XX000: ' }
+  expect(headline(mismatch, {}, { steps: sent })).toBe(
+    'an error comes at SELECT 0 FROM t after CREATE TABLE t (c INT) in the extended protocol: it has no message',
   )
 })
