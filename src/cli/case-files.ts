@@ -1,6 +1,6 @@
 import { type Dirent, existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
-import { canLoad } from '../cases/import/load.js'
+import { canLoad, isFolder } from '../cases/import/load.js'
 import { whyUnreadable } from '../files/read-bytes.js'
 import { UsageError } from '../model/errors.js'
 
@@ -35,10 +35,6 @@ function noFolder(name: string): UsageError {
     `there is no folder ${name}`,
     'name a folder of cases, a case file, or a finding such as GE-7f3a9c21',
   )
-}
-
-export function isFolder(name: string): boolean {
-  return existsSync(name) && statSync(name).isDirectory()
 }
 
 /** Its case in each run that has it, the newest first: the names of runs sort by time. */

@@ -4,7 +4,7 @@ import { NAMES_BY_KIND, OID, type OidType, pgTypeOf } from '../types/sql-types.j
 import { binaryReader } from '../values/postgres/from-pg-binary.js'
 import { textReader } from '../values/postgres/from-pg-text.js'
 import { BINARY } from '../values/postgres/pg-binary-scalars.js'
-import { utf8Of } from '../values/text/byte-string.js'
+import { hexOf, utf8Of } from '../values/text/byte-string.js'
 import type { Bind } from '../wire/server/frontend-message.js'
 
 /** DuckDB's widest DECIMAL. */
@@ -84,8 +84,4 @@ function decimalFor(text: string): string | undefined {
 /** The text that DuckDB casts to the type. Only that of a BLOB is not the canonical one. */
 function duckText(type: string | undefined, canonical: string): string {
   return type === 'BLOB' ? canonical.slice(2).replaceAll(/../g, '\\x$&') : canonical
-}
-
-function hexOf(cell: string): string {
-  return Buffer.from(cell, 'latin1').toString('hex')
 }

@@ -1,6 +1,6 @@
 import { type ClientCall, defineProgram, readArguments } from '../../src/building-blocks.js'
-import { newStorm } from '../attach-storm/at-once/storm.js'
-import { type Client, type ClientRoutine, connected, wait } from '../attach-storm/at-once/talk.js'
+import { newStorm, reconnecting } from '../attach-storm/at-once/storm.js'
+import { type Client, type ClientRoutine, wait } from '../attach-storm/at-once/talk.js'
 import { newProgress } from './progress.js'
 import { BALANCE, select } from './texts.js'
 import { does, read, transaction } from './transaction.js'
@@ -13,9 +13,6 @@ const DEFAULTS = {
   lists: 1,
   serializable: false,
 }
-
-const RECONNECT_MS = 100
-const RECONNECTS_MAX = 100
 
 export const transactionsReader = defineProgram({
   name: 'transactions-reader',
@@ -37,15 +34,12 @@ function* look(args: typeof DEFAULTS, { share }: ClientCall): Client {
       writers === 0 ? undefined : `k BETWEEN ${first} AND ${first + keys - 1}`,
     )
   }
-  for (let again = 0; (again < RECONNECTS_MAX || storm.isHeld) && !isOver(); again += 1) {
-    yield* connected(function* () {
-      do {
-        isRead = yield* transaction({ isSerializable, isKept: true }, readAll)
-        yield* wait(args.waitMs)
-      } while (isRead && !isOver())
-    })
-    yield* wait(RECONNECT_MS)
-  }
+  yield* reconnecting(storm, isOver, function* () {
+    do {
+      isRead = yield* transaction({ isSerializable, isKept: true }, readAll)
+      yield* wait(args.waitMs)
+    } while (isRead && !isOver())
+  })
 }
 
 function* readTables(accounts: number, lists: string | undefined): ClientRoutine<void> {

@@ -5,8 +5,8 @@ import {
   diceOf,
   readArguments,
 } from '../../src/building-blocks.js'
-import { newStorm, type Storm } from '../attach-storm/at-once/storm.js'
-import { type Client, type ClientRoutine, connected, wait } from '../attach-storm/at-once/talk.js'
+import { isBusy, newStorm, reconnecting, type Storm } from '../attach-storm/at-once/storm.js'
+import type { Client, ClientRoutine } from '../attach-storm/at-once/talk.js'
 import { newProgress, type Progress } from './progress.js'
 import { type TableName, update } from './texts.js'
 import { does, read, transaction } from './transaction.js'
@@ -25,9 +25,6 @@ type WriterArgs = typeof DEFAULTS
 const OPERATIONS_MAX = 4
 const ROLLBACK_EVERY = 8
 const AMOUNT_MAX = 9
-const RECONNECT_MS = 100
-/** An endpoint that is started again needs a while. */
-const RECONNECTS_MAX = 100
 
 export const transactionsWriter = defineProgram({
   name: 'transactions-writer',
@@ -54,15 +51,9 @@ function* write(args: WriterArgs, { share }: ClientCall): Client {
     progress,
     left: args.transactions,
   }
-  for (let again = 0; (again < RECONNECTS_MAX || storm.isHeld) && isBusy(writing); again += 1) {
-    if (again > 0) yield* wait(RECONNECT_MS)
-    yield* connected(() => transactions(writing))
-  }
+  const isOver = () => !isBusy(writing)
+  yield* reconnecting(storm, isOver, () => transactions(writing))
   storm.ended += 1
-}
-
-function isBusy({ left, storm }: Writing): boolean {
-  return (left > 0 || storm.isHeld) && !storm.isOver
 }
 
 function* transactions(writing: Writing): ClientRoutine<void> {

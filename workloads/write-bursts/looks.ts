@@ -1,5 +1,5 @@
 import { type ClientCall, defineProgram, readArguments } from '../../src/building-blocks.js'
-import { newStorm } from '../attach-storm/at-once/storm.js'
+import { newStorm, reconnecting } from '../attach-storm/at-once/storm.js'
 import {
   ask,
   type Client,
@@ -16,9 +16,6 @@ const WATCH = {
   waitMs: 100,
 }
 
-const RECONNECT_MS = 100
-const RECONNECTS_MAX = 100
-
 export const burstWatcher = defineProgram({
   name: 'burst-watcher',
   summary:
@@ -31,15 +28,12 @@ export const burstWatcher = defineProgram({
 function* watch({ writers, waitMs }: typeof WATCH, { share }: ClientCall): Client {
   const storm = share(newStorm)
   const isOver = () => storm.isOver || storm.ended >= writers
-  for (let again = 0; (again < RECONNECTS_MAX || storm.isHeld) && !isOver(); again += 1) {
-    yield* connected(function* () {
-      while (!isOver()) {
-        yield* ask('sums by session', SUMS_BY_SESSION)
-        yield* wait(waitMs)
-      }
-    })
-    yield* wait(RECONNECT_MS)
-  }
+  yield* reconnecting(storm, isOver, function* () {
+    while (!isOver()) {
+      yield* ask('sums by session', SUMS_BY_SESSION)
+      yield* wait(waitMs)
+    }
+  })
 }
 
 const READ = {

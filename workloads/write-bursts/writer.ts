@@ -13,14 +13,8 @@ import {
   statement,
   statementWriter,
 } from '../../src/building-blocks.js'
-import { newStorm, type Storm } from '../attach-storm/at-once/storm.js'
-import {
-  ask,
-  type Client,
-  type ClientRoutine,
-  connected,
-  wait,
-} from '../attach-storm/at-once/talk.js'
+import { isBusy, newStorm, reconnecting, type Storm } from '../attach-storm/at-once/storm.js'
+import { ask, type Client, type ClientRoutine } from '../attach-storm/at-once/talk.js'
 import { OwnRows } from './own-rows.js'
 import { COUNTERS, COUNTERS_MAX, KEYED, ownSums, PLAIN } from './texts.js'
 
@@ -165,9 +159,6 @@ const WAYS = 4
 const PIPELINED = 5
 /** Between two reads of its own rows, a session makes about this many requests. */
 const READS_EVERY = 25
-const RECONNECT_MS = 100
-/** An endpoint that is started again needs a while. */
-const RECONNECTS_MAX = 100
 
 export const burstWriter = defineProgram({
   name: 'burst-writer',
@@ -195,15 +186,9 @@ function* write(args: WriterArgs, { share }: ClientCall): Client {
     canReturn: args.returning,
   }
   const writing: Writing = { args, place, storm, left: args.writes }
-  for (let again = 0; (again < RECONNECTS_MAX || storm.isHeld) && isBusy(writing); again += 1) {
-    if (again > 0) yield* wait(RECONNECT_MS)
-    yield* connected(() => burst(writing))
-  }
+  const isOver = () => !isBusy(writing)
+  yield* reconnecting(storm, isOver, () => burst(writing))
   storm.ended += 1
-}
-
-function isBusy({ left, storm }: Writing): boolean {
-  return (left > 0 || storm.isHeld) && !storm.isOver
 }
 
 function* burst(writing: Writing): ClientRoutine<void> {

@@ -87,7 +87,7 @@ function noFile(path: string): UsageError {
   return new UsageError(`${path || "''"}: this extension is not known.`, FORMATS)
 }
 
-function isFolder(path: string): boolean {
+export function isFolder(path: string): boolean {
   return existsSync(path) && statSync(path).isDirectory()
 }
 

@@ -1,3 +1,5 @@
+import { type ClientRoutine, connected, wait } from './talk.js'
+
 /** What the clients of a storm share. Its parts run one after the other, each until its clock ends it. */
 export interface Storm {
   /** Set when the time of the running part is over: no client begins anything new. */
@@ -29,3 +31,24 @@ export const newStorm = (): Storm => ({
   lists: new Map(),
   levels: new Map(),
 })
+
+const RECONNECT_MS = 100
+/** An endpoint that is started again needs a while. */
+const RECONNECTS_MAX = 100
+
+/** Does the work in one connection after another, until it is over. */
+export function* reconnecting(
+  storm: Storm,
+  isOver: () => boolean,
+  work: () => ClientRoutine<unknown>,
+): ClientRoutine<void> {
+  for (let again = 0; (again < RECONNECTS_MAX || storm.isHeld) && !isOver(); again += 1) {
+    if (again > 0) yield* wait(RECONNECT_MS)
+    yield* connected(work)
+  }
+}
+
+/** Whether a writer that has so many writes left goes on. */
+export function isBusy({ left, storm }: { readonly left: number; readonly storm: Storm }): boolean {
+  return (left > 0 || storm.isHeld) && !storm.isOver
+}

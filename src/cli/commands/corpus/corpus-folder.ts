@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import pLimit from 'p-limit'
-import { type LoadedCase, loadCase } from '../../../cases/import/load.js'
+import { isFolder, type LoadedCase, loadCase } from '../../../cases/import/load.js'
 import { slugged } from '../../../findings/identity/case-name.js'
 import { UsageError } from '../../../model/errors.js'
 import { writeOrRefuse } from '../../../model/not-written.js'
-import { casesIn, isFolder, looksLikeFolder } from '../../case-files.js'
+import { casesIn, looksLikeFolder } from '../../case-files.js'
 import { freeName } from '../../new-files.js'
 
 export const CORPUS = 'corpus'

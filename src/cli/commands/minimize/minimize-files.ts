@@ -1,9 +1,10 @@
 import { constants, copyFileSync, mkdirSync, readFileSync, unlinkSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
+import { isFolder } from '../../../cases/import/load.js'
 import { keyOf } from '../../../corpus/minimize/feature-index.js'
 import { pinnedBy } from '../../../corpus/minimize/pinned.js'
 import { writeOrRefuse } from '../../../model/not-written.js'
-import { anyCasesIn, isFolder } from '../../case-files.js'
+import { anyCasesIn } from '../../case-files.js'
 import { freeName } from '../../new-files.js'
 import { corpusFiles } from '../corpus/corpus-folder.js'
 
