@@ -14,7 +14,12 @@ import {
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
-import { NO_RESULT, OF_ELEMENTS, withoutStrayBytes } from './identity/difference-pattern.js'
+import {
+  NO_RESULT,
+  NO_SESSION,
+  OF_ELEMENTS,
+  withoutStrayBytes,
+} from './identity/difference-pattern.js'
 import { isUnanswered } from './unanswered.js'
 
 /** One of the ways to describe a difference, from its exact form to its kind. Undefined where that way does not apply. */
@@ -261,6 +266,8 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
     withoutStrayBytes(shows)
       .replace("'n'", "'T'")
       .replace(DESCRIBED_AS_BINARY, 'described as binary'),
+  // A node that lets nobody in fails any statement.
+  crash: ({ fault }) => fault?.startsWith(NO_SESSION) && fault,
   // In a text of several statements, `shows` may be of another one than that with the error.
   'error-class': ({ fault }) => fault,
   type: ({ fault }) => fault,

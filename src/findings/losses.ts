@@ -1,5 +1,6 @@
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
 import { isOutage } from '../judge/outage.js'
+import { OWN_SESSION } from '../model/diagnoses.js'
 import { TargetLost } from '../model/errors.js'
 import type { History } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'
@@ -70,9 +71,10 @@ export class Losses {
 
   answered(progress: PlanProgress): void {
     this.last = progress
+    this.reached(progress)
   }
 
-  reached({ records: [first] }: History): void {
+  reached({ records: [first] }: Pick<History, 'records'>): void {
     if (first?.outcomes.some(isSuccess) && first.invokedNs > this.reachedNs)
       this.reachedNs = first.invokedNs
   }
@@ -142,7 +144,10 @@ export class Losses {
     return found
   }
 
-  /** What was never answered and can be run no more, with the sentence for each. What may have ended the subject comes first. */
+  /**
+   * What was never answered and can be run no more, with the sentence for each. What may have ended the subject comes first. A
+   * statement of goldeneye's own proves too little where the subject is back.
+   */
   async left(
     queue: readonly WaitingDifference[],
     settings: TrialSettings,
@@ -153,6 +158,7 @@ export class Losses {
     const lost = await this.beyond([], settings)
     return [...interrupted, ...lost, ...queue]
       .filter(({ difference }) => isSureAtOnce(difference.mismatch))
+      .filter((waiting) => !isOwn(waiting) || !this.isOutlived(waiting))
       .map((waiting) => {
         const isLast = interrupted.includes(waiting) || !this.isOutlived(waiting)
         const isFatal = isLast && because instanceof TargetLost
@@ -181,8 +187,15 @@ export class Losses {
   }
 }
 
-function completedNsOf({ difference: { evidence, mismatch } }: WaitingDifference): bigint {
-  return evidence.subject.records[mismatch.stepIndex ?? -1]?.completedNs ?? 0n
+/** A statement of goldeneye's own has no time, and comes right after the step before it. */
+function completedNsOf(waiting: WaitingDifference): bigint {
+  const { evidence, mismatch } = waiting.difference
+  const stepIndex = (mismatch.stepIndex ?? -1) - Number(isOwn(waiting))
+  return evidence.subject.records[stepIndex]?.completedNs ?? 0n
+}
+
+function isOwn({ difference: { evidence, mismatch } }: WaitingDifference): boolean {
+  return evidence.plan.steps[mismatch.stepIndex ?? -1]?.session === OWN_SESSION
 }
 
 /** Whether the subject stays reachable when it loses a connection. */

@@ -111,6 +111,17 @@ test.each([
   },
 )
 
+test('a crash does not agree now where the server ends after its last answer', async () => {
+  const place = newPlace()
+  const header = '-- goldeneye case 1\n-- finding: GE-00000000   oracle: differential   kind: crash'
+  writeFileSync(join(place.folder, 'a.sql'), `${header}\nSELECT 4;\n`)
+  const server = await unrulyServer({ does: 'answers and ends', at: LAST_OF_CASE })
+  const args = ['replay', 'a.sql', '--wait', '1s', '--subject', server.url]
+  const { code, stdout } = await goldeneye(place, args)
+  expect(stdout).not.toContain('agrees now')
+  expect(code).toBe(3)
+})
+
 test('a statement that is never answered, where the reference answers it', {
   timeout: 900_000,
 }, async () => {

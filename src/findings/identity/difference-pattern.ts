@@ -84,7 +84,7 @@ export function differencePattern(
     case 'error-class':
       return wrongClass(evidence, mismatch)
     case 'crash':
-      return { ...otherAnswer(evidence, mismatch), ...errorBefore(evidence, mismatch) }
+      return { ...otherAnswer(evidence, mismatch), ...whyLost(evidence, mismatch) }
     case 'outcome':
     case 'hang':
     case 'order':
@@ -96,16 +96,18 @@ function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern 
   return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
 }
 
-/** A server that does not catch an exception may still send its text before it closes the connection. */
-function errorBefore(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
-  const [, said] =
-    answersAt(evidence, mismatch).find(
-      ([ours, theirs]) => theirs?.kind === 'error' && ours?.kind !== 'error',
-    ) ?? []
-  return said?.kind === 'error'
-    ? { fault: `closes after: ${plain(messageText(said.message)).how}` }
-    : {}
+/** Why a connection is gone, as far as the server says. One that does not catch an exception may still send its text. */
+function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
+  for (const [ours, said] of answersAt(evidence, mismatch)) {
+    if (said?.kind === 'unknown' && said.isOpened === false)
+      return { fault: NO_SESSION + plain(messageText(said.detail)).how }
+    if (said?.kind === 'error' && ours?.kind !== 'error')
+      return { fault: `closes after: ${plain(messageText(said.message)).how}` }
+  }
+  return {}
 }
+
+export const NO_SESSION = 'no session: '
 
 /** What `acknowledged-writes` says of a RETURNING that is answered with a tag alone. */
 export const NO_RESULT = 'no result set'

@@ -49,10 +49,10 @@ export function lostText(finding: Headlined): string {
   if (error) return `${closed}${during(finding)}, after the error: ${messageOf(error)}`
   // A process may end a moment after the statement that has harmed it.
   const before = afterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
-  if (stepOf(finding)?.session === OWN_SESSION && before) return `the server is lost${before}`
-  // The reduction puts such a query in place of one whose text does not matter.
-  const isAny = finding.reduced && /^SELECT \d$/.test(statementOf(finding))
-  return afterOwnError(finding) ?? `${closed}${during(finding)}${isAny ? before : ''}`
+  if (stepOf(finding)?.session === OWN_SESSION && before) return closed + before
+  const at = during(finding)
+  const isNamed = (finding.observed || finding.reduced) && !at.includes(' after ')
+  return afterOwnError(finding) ?? closed + at + (isNamed ? before : '')
 }
 
 /** Where nothing could be run again, an error that only the subject gave at the step before is the better lead. */

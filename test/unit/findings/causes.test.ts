@@ -692,3 +692,18 @@ test('a cause explains the same form of difference when another oracle notices i
   expect(causes.explaining({ ...seen, key: byWriters })).toBe('GE-1')
   expect(causes.explaining({ ...seen, key: { ...byWriters, shows: 'fewer rows' } })).toBeUndefined()
 })
+
+test('a node that lets nobody in is one finding, whatever the statements', () => {
+  const lost = (sql: string, type: string, isOpened?: false) => {
+    const detail = 'Nothing listens on 10.0.0.2:5432'
+    const one = hang(sql, type, { kind: 'unknown', reason: 'connection-lost', detail, isOpened })
+    const mismatch = { ...one.mismatch, mismatch: 'crash' } as const
+    const key = differenceKeyOf('differential', mismatch, { ...one, types: new Map() })
+    return { ...one, mismatch, key }
+  }
+  const causes = new Causes()
+  const { key, evidence } = lost("SELECT nextval('s')", 'BIGINT', false)
+  causes.add({ id: 'GE-1', status: 'confirmed', case: { header: {}, ...evidence } }, key, key)
+  expect(causes.explaining(lost('SELECT upper(c) FROM t', 'VARCHAR', false))).toBe('GE-1')
+  expect(causes.explaining(lost('SELECT upper(c) FROM t', 'VARCHAR'))).toBeUndefined()
+})

@@ -54,3 +54,17 @@ test('a lost connection that ends a server is reported, however many it has surv
 test('one that it has survived is not blamed for its end', async () => {
   expect(await leftAfter(false)).toEqual([])
 })
+
+test("goldeneye's own statement does not count when the time is over and the server is back", async () => {
+  const sides = { reference: two.reference, subject: two.honest, profile: duckdb }
+  const counted = async (isBack: boolean) => {
+    const losses = new Losses(sides, [], new KnownDifferences([]), () => undefined)
+    const settings = { ...two.settings, onStep: losses.answered.bind(losses) }
+    const run = () => tryPlan(planOfStatements([statement('SELECT 1')]), sides, [], settings)
+    await run()
+    losses.add(lossOfOwn([statement('SELECT 2')], CLOSED))
+    if (isBack) await run()
+    return (await losses.left([], two.settings, undefined)).length
+  }
+  expect([await counted(false), await counted(true)]).toEqual([1, 0])
+})

@@ -850,14 +850,19 @@ test.each([
   [
     'the server is lost after INSERT INTO t VALUES (1)',
     ['a: INSERT INTO t VALUES (1)', `${OWN_SESSION}: DROP SCHEMA s`],
-    {},
+    { observed: `closed${LOST_SINCE}gone` },
   ],
   [
     'the connection is closed at SELECT 0 after a failed SELECT x',
     ['a: SELECT x -> error binder: no', 'a: SELECT 0'],
     { reduced: { minimal: true } },
   ],
-  ['the server is lost at SELECT f()', ['a: SELECT f()'], { observed: `closed${LOST_SINCE}gone` }],
+  ['the connection is closed at COMMIT', ['a: DROP TABLE t', 'a: COMMIT'], {}],
+  [
+    'the server is lost at COMMIT after DROP TABLE t',
+    ['a: DROP TABLE t', 'a: COMMIT'],
+    { observed: `closed${LOST_SINCE}gone` },
+  ],
 ])('a server that ends: %s', (expected, lines, more) => {
   const { steps, stepIndex } = history(...lines)
   expect(headline({ mismatch: 'crash', stepIndex }, {}, { steps, ...more })).toBe(expected)

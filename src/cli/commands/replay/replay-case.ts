@@ -98,11 +98,15 @@ async function tryCase(
 }
 
 /** The kind of mismatch that the case once showed, if it is fixed: every oracle that can judge the case agrees now. */
-function mendedBy({ verdicts }: Trial, { loaded }: NamedCase): string | undefined {
+function mendedBy({ verdicts, evidence }: Trial, { loaded }: NamedCase): string | undefined {
   const { kind, oracle } = loaded.case.header
   const now = verdicts.find((one) => oracle === undefined || one.oracle.name === oracle)
   const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
-  return isClean && now?.verdict.kind === 'agree' ? kind : undefined
+  // A server may end after its last answer.
+  const isGone = evidence.subject.state.some(
+    (one) => 'outcome' in one && one.outcome?.kind === 'unknown',
+  )
+  return isClean && !isGone && now?.verdict.kind === 'agree' ? kind : undefined
 }
 
 export function finishedEvent(
