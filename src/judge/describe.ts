@@ -1,4 +1,4 @@
-import { aroundChange, clip } from '../model/clip.js'
+import { aroundChange, clip, firstLine } from '../model/clip.js'
 import { unreachable } from '../model/errors.js'
 import type { Column, DeclaredType, Outcome, Row } from '../model/outcome.js'
 import type { MismatchKind } from '../model/verdict.js'
@@ -49,9 +49,9 @@ export function describeOutcome(outcome: Outcome | undefined): string {
   if (!outcome) return 'nothing was executed'
   switch (outcome.kind) {
     case 'rows':
-      return counted(outcome.rows.length, 'row')
+      return rowCountText(outcome.rows.length)
     case 'done':
-      return outcome.affected === undefined ? 'done' : `${counted(outcome.affected, 'row')} changed`
+      return outcome.affected === undefined ? 'done' : `${rowCountText(outcome.affected)} changed`
     case 'error': {
       const code = outcome.lacksSqlstate ? 'without SQLSTATE' : (outcome.sqlstate ?? '')
       return `${`error ${outcome.errorClass} ${code}`.trim()}: ${firstLine(outcome.message)}`
@@ -67,13 +67,8 @@ export function describeOutcome(outcome: Outcome | undefined): string {
   }
 }
 
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`
-}
-
-/** The first line of an error message. DuckDB's further lines list candidates and mark the place with a caret. */
-function firstLine(text: string): string {
-  return text.trimStart().split('\n', 1)[0] ?? ''
+export function rowCountText(count: number): string {
+  return `${count} row${count === 1 ? '' : 's'}`
 }
 
 /** One difference between two outcomes. The oracle adds the step at which it was found. */

@@ -18,6 +18,11 @@ export function clipLine(text: string, max: number): string {
   return clip(text.replaceAll(/\s+/g, ' ').trim(), max)
 }
 
+/** The first line of an error message. DuckDB's further lines list candidates and mark the place with a caret. */
+export function firstLine(text: string): string {
+  return text.trimStart().split('\n', 1)[0] ?? ''
+}
+
 /** A part of a text from one UTF-16 unit to another, without half of a character at either end. */
 export function partOf(text: string, from: number, to: number): string {
   return text.slice(from, to).replaceAll(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '')

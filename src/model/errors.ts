@@ -50,3 +50,7 @@ export function assert(condition: unknown, message: string): asserts condition {
 export function unreachable(value: never): never {
   throw new AssertionFailure(`unreachable: ${JSON.stringify(value)}`)
 }
+
+export function refuse(message: string, hint: string): never {
+  throw new UsageError(message, hint)
+}

@@ -20,6 +20,19 @@ export const CAPABILITIES = [
   'optimistic-writes',
 ] as const
 
+/** What any DuckDB has, whatever protocol is in front of it. */
+export const ENGINE_CAPABILITIES: readonly EndpointCapability[] = [
+  'multi-session',
+  'schemas',
+  'transactions',
+  'attach-memory',
+  'duckdb-catalog',
+  'returning',
+  'on-conflict',
+  'duckdb-types',
+  'optimistic-writes',
+]
+
 /** Capabilities of a side that is itself a client of an endpoint. No endpoint has them, and no probe tests them. */
 export const CLIENT_CAPABILITIES = ['ducklake-client'] as const
 

@@ -43,6 +43,12 @@ export function anyDuckType(name: string): DuckType {
   }
 }
 
+export type ListType = Extract<DuckType, { id: 'LIST' | 'ARRAY' }>
+
+export function isList(type: DuckType): type is ListType {
+  return type.id === 'LIST' || type.id === 'ARRAY'
+}
+
 /** Without parameters, as in profiles: `DECIMAL`, `TIMESTAMP WITH TIME ZONE`. */
 export function typeKey(type: DuckType): string {
   if (type.id !== 'SCALAR') return type.id

@@ -1,4 +1,4 @@
-import { type DuckType, typeKey } from './duck-type.js'
+import { type DuckType, isList, typeKey } from './duck-type.js'
 import { COUNTERPARTS, type PgKind, pgTypeOf, sharedKind } from './sql-types.js'
 
 /** Types of PostgreSQL that clients read as the same kind of value. Every other type is a family of its own. */
@@ -54,10 +54,6 @@ function familyOf(kind: PgKind): string {
   return FAMILIES[kind] ?? kind
 }
 
-function isList(type: DuckType): boolean {
-  return type.id === 'LIST' || type.id === 'ARRAY'
-}
-
 export function innermost(type: DuckType): DuckType {
-  return type.id === 'LIST' || type.id === 'ARRAY' ? innermost(type.child) : type
+  return isList(type) ? innermost(type.child) : type
 }

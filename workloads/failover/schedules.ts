@@ -43,28 +43,8 @@ export const SCHEDULES = {
       yield* leaderFails('kill', between)
     },
   },
-  'rolling-restart': {
-    needs: ['drain'],
-    run: function* ({ before, between }) {
-      yield* written(before)
-      for (const { name } of yield* nodesNow()) {
-        yield { kind: 'until', writes: 'sent', count: 1 }
-        yield* act('drain', name)
-        yield* repaired(between)
-      }
-    },
-  },
-  'rolling-upgrade': {
-    needs: ['upgrade'],
-    run: function* ({ before, between }) {
-      yield* written(before)
-      for (const { name } of yield* nodesNow()) {
-        yield { kind: 'until', writes: 'sent', count: 1 }
-        yield* act('upgrade', name)
-        yield* repaired(between)
-      }
-    },
-  },
+  'rolling-restart': rolling('drain'),
+  'rolling-upgrade': rolling('upgrade'),
   'rebuild-follower': rebuilding(followers(1)),
   'rebuild-leader': rebuilding((nodes) => nodes.filter(({ leads }) => leads)),
   'cut-connections': {
@@ -109,6 +89,20 @@ function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
       for (const { name } of chosen) yield* act(fault, name)
       if (chosen.length * 2 < nodes.length) yield* written(between)
       yield* repaired(between)
+    },
+  }
+}
+
+function rolling(action: NodeAction): FaultSchedule {
+  return {
+    needs: [action],
+    run: function* ({ before, between }) {
+      yield* written(before)
+      for (const { name } of yield* nodesNow()) {
+        yield { kind: 'until', writes: 'sent', count: 1 }
+        yield* act(action, name)
+        yield* repaired(between)
+      }
     },
   }
 }

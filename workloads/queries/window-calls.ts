@@ -2,7 +2,7 @@ import { type Aggregate, callOf, isExactForm } from './aggregates.js'
 import { covers, type Draft, type Relation } from './draft.js'
 import { scopeOf } from './expressions.js'
 import { type Form, vocabulary } from './functions/forms.js'
-import { QUERY_TYPES } from './functions/types.js'
+import { isExact } from './functions/types.js'
 
 const FRAMES = [
   '',
@@ -42,7 +42,7 @@ export interface WindowCall extends Aggregate {
 export function drawWindow(draft: Draft, from: Relation): WindowCall {
   const { dice } = draft
   const partition = partitionOf(draft, from)
-  const sorted = dice.pick(from.columns.filter(isSortable).concat(from.columns.slice(0, 1)))
+  const sorted = dice.pick(from.columns.filter(isExact).concat(from.columns.slice(0, 1)))
   const direction = dice.pick(['', ' DESC', ' NULLS FIRST', ' DESC NULLS LAST'])
   if (!from.keys?.length) {
     covers(draft, 'window-peers')
@@ -92,12 +92,8 @@ function drawForm(draft: Draft): Form {
 }
 
 function partitionOf({ dice }: Draft, { columns }: Relation): string {
-  const exact = columns.filter(isSortable)
+  const exact = columns.filter(isExact)
   return exact.length > 0 && dice.chance(1, 2) ? `PARTITION BY ${dice.pick(exact).sql} ` : ''
-}
-
-function isSortable({ type }: { readonly type: string }): boolean {
-  return QUERY_TYPES.get(type)?.isExact === true
 }
 
 function isNumber({ columns }: Relation, key: string): boolean {

@@ -3,7 +3,7 @@ import { describeOutcome } from '../../judge/describe.js'
 import { attemptsOf, newestOrder, ordersIn } from '../../judge/serial/attempts.js'
 import { countStatements } from '../../judge/waits.js'
 import type { ClientEvent } from '../../model/client.js'
-import { clip } from '../../model/clip.js'
+import { clip, firstLine } from '../../model/clip.js'
 import type { Concurrent } from '../../model/history.js'
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { CLIENT_STATEMENTS } from '../../report/case-tables.js'
@@ -93,8 +93,7 @@ export function inShort(outcome: Outcome): string {
 }
 
 function messageOf(outcome: Outcome): string {
-  const text = outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
-  return text.split('\n', 1)[0] ?? ''
+  return firstLine(outcome.kind === 'error' ? outcome.message : describeOutcome(outcome))
 }
 
 const SHOWN_MAX = 160

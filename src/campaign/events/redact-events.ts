@@ -3,6 +3,7 @@ import { parseCase, printCase } from '../../cases/case-file.js'
 import { anonymiseCase } from '../../corpus/anonymise/case.js'
 import { type NumberReplacer, swapBy } from '../../corpus/anonymise/swap.js'
 import { stepText } from '../../findings/steps-shown.js'
+import { rowCountText } from '../../judge/describe.js'
 import type { Case } from '../../model/case.js'
 import type { Evidence } from '../../model/history.js'
 import type { Column, Outcome, Row, Rows } from '../../model/outcome.js'
@@ -77,9 +78,9 @@ export class Redactor {
     if (!outcome) return 'not reached'
     switch (outcome.kind) {
       case 'rows':
-        return `${counted(outcome.rows.length)}, ${this.rowsDigest(outcome, columns)}`
+        return `${rowCountText(outcome.rows.length)}, ${this.rowsDigest(outcome, columns)}`
       case 'done':
-        return outcome.affected === undefined ? 'done' : `${counted(outcome.affected)} changed`
+        return outcome.affected === undefined ? 'done' : `${rowCountText(outcome.affected)} changed`
       case 'error':
         return `error ${outcome.errorClass}${outcome.sqlstate ? ` ${outcome.sqlstate}` : ''}`
       case 'violation':
@@ -169,10 +170,6 @@ export class Redactor {
   private withoutValues(text: string): Case {
     return anonymiseCase(parseCase(text, 'a case of this run'), this.swap).case
   }
-}
-
-function counted(count: number): string {
-  return `${count} row${count === 1 ? '' : 's'}`
 }
 
 function withoutReason<T extends { readonly because?: string }>(verdict: T): T {

@@ -86,8 +86,7 @@ export class WaitRecorder {
 /** Why the last request was not answered, if it began after the last answer to anybody. A statement may end only its own session. */
 function lastWordsOf(waits: readonly ClientWait[]): string | undefined {
   const answeredNs = latestOf(waits.filter(isAnswered).map((one) => one.completedNs))
-  const silent = waits.filter((one) => one.invokedNs > answeredNs && !isCut(one))
-  const { outcome, what } = silent.at(-1) ?? {}
+  const { outcome, what } = waits.findLast((one) => one.invokedNs > answeredNs && !isCut(one)) ?? {}
   if (outcome?.kind !== 'unknown') return undefined
   const isOfAll = what === CONNECT || outcome.isSent === false || outcome.reason === 'timeout'
   return isOfAll ? outcome.detail : undefined

@@ -1,4 +1,5 @@
 import { classesOf, isRefusalOfGood, isSentAsRefusal } from '../../judge/error-class.js'
+import { firstLine } from '../../model/clip.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
@@ -300,8 +301,4 @@ function isCleanRefusal(answer: Outcome): answer is Failure {
   return (
     classes.some((one) => OF_NAMES.has(one)) && !OF_THE_CASE.test(said) && !AMBIGUOUS.test(said)
   )
-}
-
-function firstLine(message: string): string {
-  return message.split('\n')[0] ?? ''
 }

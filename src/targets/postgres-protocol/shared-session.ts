@@ -108,17 +108,15 @@ const LIMITS = { timeoutMs: LOOK_MS_MAX, cancelGraceMs: 0 }
 const simple = (text: string) => ({ text, delivery: 'simple', parameters: [] }) as const
 
 /** The connection is not set up, because an aborted transaction would refuse that, too. */
-async function onNewLink<T>(
-  settings: ConnectionSettings,
-  act: (link: PgLink) => Promise<T>,
-): Promise<T | undefined> {
+function onNewLink<T>(settings: ConnectionSettings, act: (link: PgLink) => Promise<T>) {
+  return onLink(PgLink.open({ ...settings, over: AbortSignal.timeout(LOOK_MS_MAX) }), act)
+}
+
+/** Uses a connection and closes it. Undefined where it cannot be made. */
+export async function onLink<T>(opening: Promise<PgLink>, act: (link: PgLink) => Promise<T>) {
   try {
-    const link = await PgLink.open({ ...settings, over: AbortSignal.timeout(LOOK_MS_MAX) })
-    try {
-      return await act(link)
-    } finally {
-      await link.close()
-    }
+    const link = await opening
+    return await act(link).finally(() => link.close())
   } catch (error) {
     if (error instanceof ConnectFailure) return undefined
     throw error

@@ -3,8 +3,8 @@ import { isSuccess, type Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { askUntil } from './agreement.js'
-import { ConnectFailure } from './connection/connect-failure.js'
 import type { PgNode } from './pg-node.js'
+import { onLink } from './shared-session.js'
 
 /** How many further connections are made to one address: a proxy may give each to another one of several servers. */
 const CONNECTIONS = 3
@@ -41,18 +41,8 @@ async function firstThatTakes(sql: string, nodes: readonly PgNode[]): Promise<Pg
   return undefined
 }
 
-async function isOnNewConnection(node: PgNode, look: string): Promise<boolean | undefined> {
-  try {
-    const link = await node.connect()
-    try {
-      return await isShown((sql) => link.query(sql, node.limits), look)
-    } finally {
-      await link.close()
-    }
-  } catch (error) {
-    if (error instanceof ConnectFailure) return undefined
-    throw error
-  }
+function isOnNewConnection(node: PgNode, look: string): Promise<boolean | undefined> {
+  return onLink(node.connect(), (link) => isShown((sql) => link.query(sql, node.limits), look))
 }
 
 /** Whether a table is there, or appears within the time that a replica may lag; undefined where no answer comes. */

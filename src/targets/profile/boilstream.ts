@@ -1,4 +1,4 @@
-import type { Profile } from '../../model/profile.js'
+import { ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
 import { COMMON_TYPES, spellings } from '../../types/profile-oids.js'
 
 /** It takes up to 30 s to set up a connection. A client that leaves earlier does not get the reason of a failure. */
@@ -16,19 +16,11 @@ export const boilstream: Profile = {
   name: 'boilstream',
   summary: 'BoilStream: a cluster of DuckDB nodes, each with tables of its own.',
   capabilities: new Set([
-    'multi-session',
-    'schemas',
-    'transactions',
-    'attach-memory',
-    'duckdb-catalog',
-    'returning',
-    'on-conflict',
-    'duckdb-types',
+    ...ENGINE_CAPABILITIES,
     'binary-results',
     'binary-parameters',
     'portals',
     'cancel',
-    'optimistic-writes',
   ]),
   types: spellings(COMMON_TYPES),
   statusAfterError: 'duckdb',

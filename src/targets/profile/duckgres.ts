@@ -1,4 +1,4 @@
-import type { Profile } from '../../model/profile.js'
+import { ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
 import { COMMON_TYPES, spellings } from '../../types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 
@@ -12,18 +12,7 @@ const AS_TEXT = [OID.text, OID.varchar] as const
 export const duckgres: Profile = {
   name: 'duckgres',
   summary: 'duckgres: one DuckDB process behind the PostgreSQL protocol.',
-  capabilities: new Set([
-    'multi-session',
-    'schemas',
-    'transactions',
-    'attach-memory',
-    'duckdb-catalog',
-    'returning',
-    'on-conflict',
-    'duckdb-types',
-    'binary-results',
-    'optimistic-writes',
-  ]),
+  capabilities: new Set([...ENGINE_CAPABILITIES, 'binary-results']),
   types: spellings({
     ...COMMON_TYPES,
     UTINYINT: OID.int4,

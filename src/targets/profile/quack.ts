@@ -1,20 +1,10 @@
-import { CAPABILITIES, type Profile } from '../../model/profile.js'
+import { CAPABILITIES, ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
 
 /** A DuckDB behind its own protocol, which has no cancel, formats or pages, and carries no data for a COPY. */
 export const quack: Profile = {
   name: 'quack',
   summary: "A DuckDB server, by DuckDB's own protocol.",
-  capabilities: new Set([
-    'multi-session',
-    'schemas',
-    'transactions',
-    'attach-memory',
-    'duckdb-catalog',
-    'returning',
-    'on-conflict',
-    'duckdb-types',
-    'optimistic-writes',
-  ]),
+  capabilities: new Set(ENGINE_CAPABILITIES),
   types: new Map(),
   statusAfterError: 'duckdb',
   batches: 'each',

@@ -1,4 +1,4 @@
-import type { DuckType } from '../../types/duck-type.js'
+import { type DuckType, isList, type ListType } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
 import { isQuoted, listText, rawText } from '../canonical.js'
 import { CANONICAL_FOLD, foldNested, type NestedSyntax } from '../canonical-tree.js'
@@ -40,8 +40,6 @@ function makeReader(type: DuckType): TextReader {
   }
 }
 
-type ListType = Extract<DuckType, { id: 'LIST' | 'ARRAY' }>
-
 /** A PostgreSQL array begins with a brace or with bounds, DuckDB's text of a list with a bracket. */
 function listReader(type: ListType): TextReader {
   return (text) => {
@@ -72,11 +70,7 @@ function readElement(
   read: TextReader,
 ): string | undefined {
   if (typeof element === 'string') return read(element)
-  return isListType(type) ? arrayText(element, type) : undefined
-}
-
-function isListType(type: DuckType): type is ListType {
-  return type.id === 'LIST' || type.id === 'ARRAY'
+  return isList(type) ? arrayText(element, type) : undefined
 }
 
 /** A list that is compared as a whole by DuckDB's text is first written as DuckDB would write it. */
@@ -90,7 +84,7 @@ function duckArrayText(elements: readonly ArrayElement[], type: ListType): strin
   const texts: string[] = []
   for (const element of elements) {
     const isInner = element !== null && typeof element !== 'string'
-    if (isInner && !isListType(child)) return undefined
+    if (isInner && !isList(child)) return undefined
     const text = isInner ? duckArrayText(element, child as ListType) : element
     if (text === undefined) return undefined
     texts.push(nestedText(text, child, 'list'))

@@ -1,5 +1,5 @@
 import type { Cell } from '../../model/outcome.js'
-import { anyDuckType, type DuckType, typeKey } from '../../types/duck-type.js'
+import { anyDuckType, type DuckType, type ListType, typeKey } from '../../types/duck-type.js'
 import { COUNTERPARTS, type PgKind, type PostgresCounterpart } from '../../types/sql-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../canonical-tree.js'
 import { textReader } from './from-pg-text.js'
@@ -38,10 +38,7 @@ function scalarBytes(canonical: string | undefined, kind: PgKind): Buffer | unde
 }
 
 /** One-dimensional arrays only: inner lists may have different lengths, which PostgreSQL does not allow. */
-function arrayParameter(
-  type: Extract<DuckType, { id: 'LIST' | 'ARRAY' }>,
-  text: string | null,
-): PgBinaryParameter | undefined {
+function arrayParameter(type: ListType, text: string | null): PgBinaryParameter | undefined {
   const form = COUNTERPARTS.get(typeKey(type.child))
   if (!form || typeKey(type.child) === 'JSON') return undefined
   const isWidened = form.isWider || type.id === 'ARRAY'

@@ -241,3 +241,7 @@ export const CONSTANTS: Readonly<Record<string, readonly string[]>> = {
   collation: ["'de'", "'sv'", "'noaccent'"],
   crs: ["'EPSG:4326'"],
 }
+
+export function isExact({ type }: { readonly type: string }): boolean {
+  return QUERY_TYPES.get(type)?.isExact === true
+}

@@ -2,8 +2,8 @@ import type { Dice } from '../../../src/building-blocks.js'
 import { drawAggregate } from '../aggregates.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
 import { covers, type Draft, newDraft, type Relation, withTables } from '../draft.js'
-import { drawCondition, drawExpression, type Named, safely, scopeOf } from '../expressions.js'
-import { QUERY_TYPES } from '../functions/types.js'
+import { drawCondition, drawExpression, safely, scopeOf } from '../expressions.js'
+import { isExact } from '../functions/types.js'
 import { aliased, drawFrom, drawWhere, keyedSource, SMALL_ROWS_MAX } from '../relations.js'
 import { drawWindow } from '../window-calls.js'
 import { ask, BAG, ONE_ROW, type Table, TOTAL, type World } from '../world.js'
@@ -29,10 +29,6 @@ export function shapes(world: World, dice: Dice): void {
     described,
   ]
   dice.pick(kinds)(newDraft(world, dice))
-}
-
-function isExact({ type }: Named): boolean {
-  return QUERY_TYPES.get(type)?.isExact === true
 }
 
 function isSmall({ rows }: { readonly rows: number }): boolean {

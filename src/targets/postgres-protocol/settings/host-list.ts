@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
-import { UsageError } from '../../../model/errors.js'
+import { refuse } from '../../../model/errors.js'
 import type { ConnectionParameters } from './parameters.js'
 
 export interface HostPort {
@@ -68,8 +68,4 @@ function portOf(text: string): number {
     'The URL has a port that is no number from 1 to 65535.',
     'Write it like postgres://user@host:5432/database.',
   )
-}
-
-function refuse(message: string, hint: string): never {
-  throw new UsageError(message, hint)
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { UsageError } from '../../../model/errors.js'
+import { refuse } from '../../../model/errors.js'
 import type { ConnectionParameter, ConnectionParameters } from './parameters.js'
 
 const SSL_MODES = [
@@ -131,8 +131,4 @@ function systemCertificates({ SSL_CERT_FILE }: Around['environment']): string {
       'Name the file that has them in SSL_CERT_FILE, or as sslrootcert=.',
     )
   )
-}
-
-function refuse(message: string, hint: string): never {
-  throw new UsageError(message, hint)
 }
