@@ -41,7 +41,7 @@ test('a server that ends in a replay without a reference', { timeout: 900_000 },
   const args = ['replay', 'a.sql', '--reference', 'none', '--wait', '1s']
   const { code, stdout } = await goldeneye(place, [...args, '--subject', server.url])
   expect(code).toBe(1)
-  expect(stdout).toMatch(/crash · .*SELECT 42\n +a\.sql:2 /)
+  expect(stdout).toMatch(/crash · the server is lost at SELECT 42 after SELECT 1\n +a\.sql:2 /)
 })
 
 /** In DuckDB 1.5.6 the ALTER is an internal error, after which the database answers nothing. */

@@ -74,7 +74,9 @@ test('a server that ends where a login may only read: one finding, with that sta
   const { url } = await unrulyServer({ does: 'ends', at: /'42' AS TINYINT/, upstream: port })
   const { code, stdout } = await goldeneye(place, ['run', ...TWO, '--wait', '1s', '--subject', url])
   expect(code).toBe(1)
-  expect(stdout).toMatch(/^1 finding .*crash · the connection is closed at .*TINYINT.* is lost/s)
+  expect(stdout).toMatch(
+    /^1 finding .*crash · the server is lost at [^\n]*TINYINT\) AS v after .* is lost/s,
+  )
 })
 
 test('a server with many tables that are not ours', async () => {
