@@ -51,7 +51,7 @@ export class Losses {
   private investigated: WaitingDifference | undefined
   /** The start of the latest case whose first statement succeeded. The subject was alive then. */
   private reachedNs = 0n
-  /** The latest plan, until a loss is put behind it. */
+  /** The plan that ran last on the subject. It is blamed for at most one lost connection. */
   private last: PlanProgress | undefined
 
   constructor(
@@ -146,7 +146,7 @@ export class Losses {
 
   /**
    * What was never answered and can be run no more, with the sentence for each. What may have ended the subject comes first. A
-   * statement of goldeneye's own proves too little where the subject is back.
+   * statement of goldeneye's own is left out if the subject has answered since: somebody may have restarted it.
    */
   async left(
     queue: readonly WaitingDifference[],
@@ -187,7 +187,7 @@ export class Losses {
   }
 }
 
-/** A statement of goldeneye's own has no time, and comes right after the step before it. */
+/** A statement of goldeneye's own has no timestamps, so the step before it gives the time. */
 function completedNsOf(waiting: WaitingDifference): bigint {
   const { evidence, mismatch } = waiting.difference
   const stepIndex = (mismatch.stepIndex ?? -1) - Number(isOwn(waiting))

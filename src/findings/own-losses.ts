@@ -68,14 +68,14 @@ export function lossOfOwn(
   return { plan, records }
 }
 
-/** A statement that found the server down shows nothing by itself. */
+/** Whether the server was down before the only statement was sent. Then that statement is not the cause. */
 export function isUnsentAlone({ records: [only, ...more] }: LostConnection): boolean {
   return only !== undefined && more.length === 0 && lostIn(only)?.isSent === false
 }
 
 /**
  * A statement of goldeneye's own seldom ends a server. So it becomes the last step of the plan before it, and both are run again.
- * Undefined for other losses, which have a time, and where that plan has lost a session itself.
+ * Undefined if the lost statement belongs to a case, or if that plan has concurrent clients or has lost a session itself.
  */
 export function behind(last: PlanProgress | undefined, lost: LostConnection) {
   const [own, step, session] = [lost.records[0], lost.plan.steps[0], OWN_SESSION]

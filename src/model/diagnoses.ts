@@ -63,7 +63,7 @@ export const GOES_ON = 'answers after an error'
 /** `observed` of a finding contains this if the endpoint never answered again after the statement. */
 export const LOST_SINCE = '; since then '
 
-/** The session in which a case has a statement that goldeneye sent for itself. */
+/** The name of the session for a statement of goldeneye's own that is appended to a case. */
 export const OWN_SESSION = 'goldeneye'
 
 /** Mismatches about how an endpoint chooses its SQLSTATEs. They end before a colon and the errors of the case. */

@@ -34,7 +34,7 @@ export function parseDuckType(name: string): DuckType {
   return type
 }
 
-/** For a name from a user or a server. One that cannot be parsed counts as a plain type that nobody knows. */
+/** Like `parseDuckType`, for a name from a user or a server: a malformed one gives an unknown scalar type. */
 export function anyDuckType(name: string): DuckType {
   try {
     return parseDuckType(name)

@@ -83,7 +83,7 @@ export class WaitRecorder {
   }
 }
 
-/** Why the last request was not answered, if it began after the last answer to anybody. A statement may end only its own session. */
+/** Why the last request was not answered, if it began after the last answer to anybody. One closed session does not show that the server is silent. */
 function lastWordsOf(waits: readonly ClientWait[]): string | undefined {
   const answeredNs = latestOf(waits.filter(isAnswered).map((one) => one.completedNs))
   const { outcome, what } = waits.findLast((one) => one.invokedNs > answeredNs && !isCut(one)) ?? {}

@@ -96,7 +96,7 @@ function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern 
   return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
 }
 
-/** Why a connection is gone, as far as the server says. One that does not catch an exception may still send its text. */
+/** Why no session could be opened, or the error that the server sent before it closed the connection. */
 function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
   for (const [ours, said] of answersAt(evidence, mismatch)) {
     if (said?.kind === 'unknown' && said.isOpened === false)

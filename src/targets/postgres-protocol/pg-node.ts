@@ -226,7 +226,7 @@ export class PgNode {
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       const lost = { kind: 'unknown', reason: 'connection-lost', detail: error.message } as const
-      // A server that ends between two statements loses no connection that is in use.
+      // If the server has ended between two statements, only this refused connection shows it. It is reported once.
       if (error.obstacle === 'absent' && this.link) {
         this.link = undefined
         this.report(sql, { ...lost, isSent: false })

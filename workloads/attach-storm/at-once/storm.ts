@@ -48,7 +48,7 @@ export function* reconnecting(
   }
 }
 
-/** Whether a writer that has so many writes left goes on. */
+/** A writer goes on while it has writes left or faults are pending, until the storm is over. */
 export function isBusy({ left, storm }: { readonly left: number; readonly storm: Storm }): boolean {
   return (left > 0 || storm.isHeld) && !storm.isOver
 }
