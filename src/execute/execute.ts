@@ -1,3 +1,5 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../model/after-answer.js'
 import type { Check } from '../model/check.js'
 import type { ClientEvent, ClientGroup, OwnLoad } from '../model/client.js'
 import { Interrupted, unreachable } from '../model/errors.js'
@@ -188,6 +190,7 @@ async function executeStep(step: Step | undefined, sessions: OpenSessions, execu
       await sessions.get(step.session)?.session.cancel()
       return NOTHING_SAID
     case 'statement': {
+      if (step.statement.sql === LIVENESS_CHECK) await pause(LIVENESS_PAUSE_MS)
       const session = sessions.get(step.session)
       return session ? session.send(step.statement, execution) : CLOSED
     }

@@ -1,36 +1,29 @@
 import { causeOf, DIAGNOSES } from '../model/diagnoses.js'
 import { isOfRows } from '../model/gravity.js'
-import { type Plan, statementsOf } from '../model/plan.js'
+import type { Plan } from '../model/plan.js'
 import { wayText } from '../model/value-format.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
 import { isTakenForKeyword } from './attribution/keyword.js'
 import type { CaseDifference } from './differences.js'
-import {
-  featuresOfCase,
-  featuresOfDigest,
-  tellingIn,
-  withoutTypes,
-} from './identity/case-features.js'
+import { featuresOfCase, featuresOfDigest, tellingIn } from './identity/case-features.js'
 import {
   type DifferenceKey,
   formOf,
   isOfAnyStatement,
   symptomOf,
 } from './identity/difference-key.js'
-import { WriteKind } from './identity/write-kind.js'
-import type { Finding } from './investigate/finding.js'
+import { ENDS_AFTER_ANSWER } from './identity/difference-pattern.js'
+import { asBlamed } from './identity/signature.js'
 import { RIGHT_ROWS } from './investigate/wrong-write.js'
 import {
   alwaysOf,
   atSight,
   BETWEEN_SESSIONS,
   behindClientsOf,
-  computedOf,
   divergenceOf,
   errorOf,
   errorsOf,
   familyOf,
-  faultsOf,
   isOfStored,
   isUnsent,
   type Look,
@@ -46,8 +39,17 @@ import {
   UNREDUCED,
   upstreamOf,
   valueFaults,
-  wrongTypeOf,
 } from './looks.js'
+import {
+  deliveriesIn,
+  type Features,
+  FLEETING,
+  type FoundCase,
+  isFleeting,
+  lastStepOf,
+  type Traits,
+  traitsOf,
+} from './traits.js'
 
 /**
  * When this many differences in a row that look alike had the same cause, further ones are taken for it, too, whatever their
@@ -55,17 +57,7 @@ import {
  */
 const SAME_IN_A_ROW = 3
 
-/** What is known of a finding, also from the log of another process. */
-interface FoundCase extends Pick<Finding, 'id' | 'status' | 'case'> {
-  readonly reduction?: { readonly minimal: boolean }
-  readonly attribution?: { readonly diagnosis?: string; readonly rewritten?: string }
-  readonly write?: { readonly stepIndex: number }
-}
-
-type Features = ReadonlySet<string>
-
 const NOTHING: Features = new Set()
-const FLEETING: Features = new Set(['fleeting'])
 /** A wrong result makes a cast or a function around it fail, or changes the digest of right rows. */
 const COMPUTES_WRONG = 'computes wrong'
 const ANY_WRITE = 'any write'
@@ -90,7 +82,7 @@ export class Causes {
    */
   explaining(difference: CaseDifference, isNarrow = false): string | undefined {
     const { key, evidence } = difference
-    const { stepIndex = -1 } = difference.mismatch
+    const { stepIndex = -1 } = asBlamed(difference.mismatch, evidence.plan)
     const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
     const plan = { ...evidence.plan, steps: only(evidence.plan.steps) }
     const features = () => featuresOfCase(plan, only(evidence.reference.records))
@@ -267,6 +259,8 @@ export class Causes {
     const silence = !isOfAnyStatement(key) && needs.size > 0 && silenceOf(key)
     const telling = plan.steps.length === 1 ? tellingIn(needs) : []
     this.explain(id, [silence, telling.length > 0 && symptomOf(key)], needs)
+    if (key.shows === ENDS_AFTER_ANSWER)
+      this.explain(id, [symptomOf(key)], featuresOfCase({ ...plan, steps: plan.steps.slice(-2) }))
     // A second fault that needs none of this shows in other statements, too. One of a type may be in any column of a wide row.
     const how = selectsValue(plan, key) ? /^delivery:/ : /^(?!type:)/
     if (isFirst && !isOfAnyStatement(key) && telling.some((one) => how.test(one)))
@@ -307,96 +301,6 @@ function usualOf(key: DifferenceKey): string {
   return wayText({ ...key, shows: alikeOf(key) })
 }
 
-type Traits = ReturnType<typeof traitsOf>
-
-/** What the smallest case of a finding says of its cause. */
-function traitsOf(finding: FoundCase, key: DifferenceKey) {
-  const { plan } = finding.case
-  const features = featuresOf(finding)
-  const needs = features.has(UNREDUCED) ? featuresOf(finding, -1) : neededOf(features)
-  // The reference gives the same answer to a rewritten text, so nothing is wrong with how its type is sent.
-  const type = !finding.attribution?.rewritten && wrongTypeOf(key)
-  const write = writeOf(finding)
-  const isOnlyCount = key.kind === 'affected-rows' && !finding.write && !isFleeting(finding)
-  const family = isOnlyCount ? `family: ${key.kind}` : familyOf(key)
-  return {
-    ...{ finding, key, features, needs, type, write },
-    // Where the statement does not matter, what it has in common with an earlier one does not either.
-    family: (!isOfAnyStatement(key) || isFleeting(finding)) && family,
-    refusals: key.kind === 'outcome' ? refusalsOf(plan, needs) : [],
-    // A server has separate code for each delivery of a type, so each may have its own fault.
-    sent: type && isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,
-    computed: finding.reduction?.minimal === true && computedOf(key, needs),
-    faults: [
-      ...faultsOf(plan, key, finding.attribution?.diagnosis),
-      // diagnosis.ts cannot find this in an end state: if it leaves out the ROLLBACK, closing the session rolls back.
-      write?.kind === 'ROLLBACK' && 'an earlier ROLLBACK has no effect',
-    ],
-  }
-}
-
-/** The kinds of the statements in the step that fails, as far as the case needs them. */
-function refusalsOf(plan: Plan, needs: Features): readonly Look[] {
-  return [...featuresOfCase(lastStepOf(plan))]
-    .filter((one) => one.startsWith('statement:') && needs.has(one))
-    .map((one) => `fails at ${one}`)
-}
-
-function lastStepOf(plan: Plan): Plan {
-  return { ...plan, steps: plan.steps.slice(-1) }
-}
-
-/** The statements after a wrong write only read its rows, so their features say nothing of the cause. */
-function writeOf({ write, reduction, case: { plan } }: FoundCase) {
-  if (!write) return undefined
-  const isMinimal = reduction?.minimal === true
-  const { kind, needs: all, plan: upToIt } = new WriteKind(plan, write.stepIndex, isMinimal)
-  // A case that was not reduced has its deliveries by chance.
-  const needs = new Set([...all].filter((one) => isMinimal || !one.startsWith('delivery:')))
-  const features = featuresOfCase(upToIt)
-  const isPlain = tellingIn(features).length === 0
-  // Where a plain write goes wrong only after a CREATE TABLE and two more steps, the number of writes matters, and not their text.
-  const isByCount = isPlain && isMinimal && write.stepIndex > 2
-  return { kind, look: `write: ${kind}`, needs, features, isPlain, isByCount }
-}
-
-/** Without what a case needs to have rows, unless nothing else is there. */
-function neededOf(features: Features): Features {
-  const telling = tellingIn(features)
-  return telling.length > 0 ? new Set(telling) : features
-}
-
-/** Whether a wrong value needs nothing but its type, and perhaps a way to send it. */
-function isOfType(plan: Plan, key: DifferenceKey, needs: Features): boolean {
-  const others = tellingIn(needs).filter((one) => !one.startsWith('delivery:'))
-  const [only, ...more] = statementsOf(plan)
-  const isAlone = key.kind === 'value' && only?.params.length === 0 && more.length === 0
-  // The word MAP or UNION in the name of a type is a feature, too.
-  const isType = (one: string) => one.startsWith('type:') || needs.has(`type:${one}`)
-  return isAlone && others.length > 0 && others.every(isType)
-}
-
-function deliveriesIn(features: Features): Features {
-  return new Set([...features].filter((one) => one.startsWith('delivery:')))
-}
-
 function isAllIn(some: Features, all: Features): boolean {
   return [...some].every((one) => all.has(one))
-}
-
-/**
- * A case that did not become small in time has its columns by chance, and a wrong spelling of one type must not explain its lost
- * rows. It is like another such case that has all features of its last step.
- */
-function featuresOf(finding: FoundCase, fromStep = 0): Features {
-  if (isFleeting(finding)) return FLEETING
-  const { plan } = finding.case
-  const all = featuresOfCase({ ...plan, steps: plan.steps.slice(fromStep) })
-  if (finding.reduction?.minimal !== false) return all
-  return new Set([...withoutTypes(all), UNREDUCED])
-}
-
-/** A flaky or concurrent case is seldom reduced to its end, and its mismatch is in another statement each time. */
-function isFleeting({ reduction, status, case: { plan } }: FoundCase): boolean {
-  return !reduction?.minimal && (status === 'flaky' || plan.clients !== undefined)
 }

@@ -11,6 +11,7 @@ import { findingEvents } from './finding-events.js'
 import type { FindingsRecord, SeenDifference } from './findings.js'
 import { answersId } from './identity/answers-id.js'
 import { isOfAnyStatement } from './identity/difference-key.js'
+import { asBlamed } from './identity/signature.js'
 import type { Finding } from './investigate/finding.js'
 import { lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
@@ -70,7 +71,8 @@ export class FindingsLog implements FindingsRecord {
     const { workload, index } = from
     const { nameOf = (count: number) => `F${count}`, lineOf, withholding } = this.options
     const answers = answersId(trial.evidence, difference.mismatch)
-    const step = trial.evidence.plan.steps[difference.mismatch.stepIndex ?? -1]
+    const { plan } = trial.evidence
+    const step = plan.steps[asBlamed(difference.mismatch, plan).stepIndex ?? -1]
     const line = step && lineOf?.(step)
     const where = { workload, index, line, types: this.sides.profile.types, answers, cause }
     const events = findingEvents(finding, nameOf(this.opened), where)
@@ -92,7 +94,7 @@ export class FindingsLog implements FindingsRecord {
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
     const { sql, postgres } = statementAt(difference.evidence.plan, mismatch.stepIndex) ?? {}
     // Only the profile knows which of two texts the subject was sent.
-    const at = postgres === undefined ? kindOfText(sql) : undefined
+    const at = postgres === undefined && !isMisspelt(difference) ? kindOfText(sql) : undefined
     const how = isConsequence ? {} : { shows: waysOf(key), at }
     if (this.isFirst(JSON.stringify([id, how, answers]), from))
       this.emit({ type: 'finding-seen', id, workload, index, ...how, answers })
@@ -123,4 +125,10 @@ export class FindingsLog implements FindingsRecord {
   private get target(): string {
     return this.sides.subject.facts.name
   }
+}
+
+/** The first word of a text that does not parse, such as `SELEC`, is no kind of statement. */
+function isMisspelt({ evidence, mismatch }: CaseDifference): boolean {
+  const answer = evidence.reference.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
+  return answer?.kind === 'error' && answer.errorClass === 'parser'
 }

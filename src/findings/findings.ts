@@ -1,6 +1,6 @@
 import type { LostConnection } from '../execute/execute.js'
 import { GOES_ON } from '../model/diagnoses.js'
-import type { CaseId } from '../model/plan.js'
+import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { wayText } from '../model/value-format.js'
 import type { RunEvent } from '../report/events.js'
@@ -14,6 +14,7 @@ import type { KnownOccurrence } from './accepted/known-events.js'
 import { judgedAsRepeated } from './attribution/reference-stability.js'
 import { Causes } from './causes.js'
 import { type CaseDifference, type CaseDifferences, differencesIn } from './differences.js'
+import { endsAfterAnswer } from './ends-after-answer.js'
 import { answersId } from './identity/answers-id.js'
 import {
   constantFault,
@@ -86,6 +87,8 @@ export class Findings {
   private readonly elsewhere = new Causes()
   private readonly writes: WrongWrite[]
   private readonly stale: InvestigatorPlace['stale'] = new Map()
+  /** The steps after whose answer the server has ended. */
+  private readonly endings = new WeakSet<Step>()
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
@@ -320,10 +323,33 @@ export class Findings {
     this.record.finding(finding, cause, waiting)
   }
 
-  private lookInto(waiting: WaitingDifference): Promise<Cause | undefined> {
+  /** The part, blocked at the step that is known to end the server by now, and not at the one that found it gone. */
+  blockedEarlier({ trial, blockedAt }: JudgedPart): JudgedPart {
+    const at = trial.evidence.plan.steps.findIndex((step) => this.endings.has(step))
+    return { trial, blockedAt: at >= 0 && blockedAt !== undefined ? at : blockedAt }
+  }
+
+  private async lookInto(seen: WaitingDifference): Promise<Cause | undefined> {
+    const { sides, options } = this
+    const { from } = seen
+    const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
+    // Other cases may have run since this one.
+    const name = options.isFile ? '' : `${from.workload} #${from.index}: `
+    const tell = (phase: string) => options.tell?.(`${name}${phase}`)
+    const investigation = { ...options, settings, tell }
+    const where = { sides, known: options.known, investigation }
+    const ended = await untilReached(sides, options.signal, () => endsAfterAnswer(seen, where))
+    if (!ended) return new Investigator(seen, this.placeOf(seen), investigation).run()
+    this.endings.add(ended.answered)
+    const cause = ended.difference.known ?? this.explaining(ended.difference)
+    if (cause) this.again(cause, ended)
+    return cause ?? new Investigator(ended, this.placeOf(ended), investigation).run()
+  }
+
+  private placeOf(waiting: WaitingDifference): InvestigatorPlace {
     const { sides, options, causes, writes, stale } = this
     const { from } = waiting
-    const place: InvestigatorPlace = {
+    return {
       ...{ sides, known: options.known, causes, writes, stale, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from, true),
       explaining: (one) => one.known ?? this.explaining(one),
@@ -338,11 +364,6 @@ export class Findings {
       tell: (cause, told) => this.record.finding(told, cause, waiting),
       conclude: (result) => this.conclude(waiting, result),
     }
-    const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
-    // Other cases may have run since this one.
-    const name = options.isFile ? '' : `${from.workload} #${from.index}: `
-    const tell = (phase: string) => options.tell?.(`${name}${phase}`)
-    return new Investigator(waiting, place, { ...options, settings, tell }).run()
   }
 
   private asForm(cause: Cause, waiting: WaitingDifference): void {

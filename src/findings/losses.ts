@@ -1,6 +1,6 @@
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
 import { isOutage } from '../judge/outage.js'
-import { OWN_SESSION } from '../model/diagnoses.js'
+import { OWN_SESSION } from '../model/after-answer.js'
 import { TargetLost } from '../model/errors.js'
 import type { History } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'

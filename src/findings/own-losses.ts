@@ -1,6 +1,6 @@
 import { lostIn } from '../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
-import { OWN_SESSION } from '../model/diagnoses.js'
+import { OWN_SESSION } from '../model/after-answer.js'
 import type { TargetLost } from '../model/errors.js'
 import type { Unknown, Violation } from '../model/outcome.js'
 import { planOfStatements } from '../model/plan.js'

@@ -31,7 +31,7 @@ export async function lookIntoCase(
   const lookInto = async (part: Trial) => {
     const seen = await findings.consider(part, from)
     while (await findings.next());
-    return seen
+    return findings.blockedEarlier(seen)
   }
   try {
     const first = await lookInto(trial)

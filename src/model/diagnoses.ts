@@ -63,9 +63,6 @@ export const GOES_ON = 'answers after an error'
 /** `observed` of a finding contains this if the endpoint never answered again after the statement. */
 export const LOST_SINCE = '; since then '
 
-/** The name of the session for a statement of goldeneye's own that is appended to a case. */
-export const OWN_SESSION = 'goldeneye'
-
 /** Mismatches about how an endpoint chooses its SQLSTATEs. They end before a colon and the errors of the case. */
 export const ABOUT_SQLSTATES = {
   unsupported:

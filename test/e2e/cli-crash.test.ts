@@ -4,7 +4,7 @@ import pg from 'pg'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 import { type Event, eventsOf, goldeneye, newPlace, type Place, start, until } from './cli.js'
-import { unrulyServer } from './unruly-server.js'
+import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
 /** A statement of the workload, and none of the first questions. */
 const INSERT = /INSERT INTO \S*\bt0\b/
@@ -111,7 +111,7 @@ test.each([
   },
 )
 
-test('a crash does not agree now where the server ends after its last answer', async () => {
+test('a server that ends after the last answer of a file: a finding with that line', async () => {
   const place = newPlace()
   const header = '-- goldeneye case 1\n-- finding: GE-00000000   oracle: differential   kind: crash'
   writeFileSync(join(place.folder, 'a.sql'), `${header}\nSELECT 4;\n`)
@@ -119,7 +119,32 @@ test('a crash does not agree now where the server ends after its last answer', a
   const args = ['replay', 'a.sql', '--wait', '1s', '--subject', server.url]
   const { code, stdout } = await goldeneye(place, args)
   expect(stdout).not.toContain('agrees now')
-  expect(code).toBe(3)
+  expect(stdout).toMatch(/crash · the server is lost after SELECT 4\n +a\.sql:3 /)
+  expect(code).toBe(1)
+})
+
+test('a server that ends some statements after an answer: one id for any victim, and no other crash is accepted with it', {
+  timeout: 900_000,
+}, async () => {
+  const place = newPlace()
+  const replayed = async (options: UnrulyOptions, after: string) => {
+    const server = await unrulyServer({ ...options, backAfterMs: 100 })
+    // The statements after the DELETE take far longer than the server lives.
+    const text = `CREATE TABLE t (a INTEGER);\nDELETE FROM t;\n${`${after};\n`.repeat(400)}`
+    writeFileSync(join(place.folder, 'a.sql'), text)
+    const args = ['replay', 'a.sql', ...PATIENT, '--reduce-budget', '10m', '--subject', server.url]
+    return goldeneye(place, args)
+  }
+  const late = { does: 'answers and ends', at: /DELETE FROM/, endsAfterMs: 20 } as const
+  const first = await replayed(late, 'SELECT 1')
+  expect(first.stdout).toMatch(/crash · the connection is closed after DELETE FROM t\n +a\.sql:2 /)
+  const id = String(ofType(place, 'finding-closed')[0]?.id)
+  const second = await replayed(late, 'INSERT INTO t VALUES (1)')
+  expect(second.stdout.match(/^✗ \S+/gm)).toEqual([`✗ ${id}`])
+  const why = ['--issue', 'https://example.com/1', '--reason', 'it ends later']
+  expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
+  expect((await replayed(late, 'SELECT 1')).code).toBe(0)
+  expect((await replayed({ does: 'ends', at: /SELECT 77/ }, 'SELECT 77')).code).toBe(1)
 })
 
 test('a statement that is never answered, where the reference answers it', {

@@ -42,6 +42,8 @@ export interface UnrulyOptions {
   readonly lacksSqlstate?: boolean
   /** A server whose process has ended is there again after so long; never without it. */
   readonly backAfterMs?: number
+  /** For `answers and ends`: the time between the two. */
+  readonly endsAfterMs?: number
   /** It is there again when this file is. */
   readonly backWithFile?: string
   /** The port of the server to which it forwards. By default a new DuckDB is started for that. */
@@ -69,6 +71,7 @@ export class UnrulyServer {
   /** When a client last sent anything. */
   heardMs = 0
   private server: Server | undefined
+  private ending: NodeJS.Timeout | undefined
   private isSilent = false
   private isStuck = false
   private isStopped = false
@@ -97,6 +100,7 @@ export class UnrulyServer {
 
   async stop(): Promise<void> {
     this.isStopped = true
+    clearTimeout(this.ending)
     for (const timer of this.timers) clearInterval(timer)
     await this.end()
   }
@@ -130,9 +134,10 @@ export class UnrulyServer {
       const before = answer
       answer = bytes
       if (!isBent) client.write(this.options.lacksSqlstate ? withoutSqlstate(bytes) : bytes)
-      else if (this.options.does === 'answers and ends')
-        client.write(bytes, () => bytes.includes('Z\0\0\0\x05') && void this.endAndComeBack())
-      else if (this.options.does === 'answers late') client.write(before)
+      else if (this.options.does === 'answers and ends') {
+        isBent = !bytes.includes('Z\0\0\0\x05')
+        client.write(bytes, () => isBent || this.endLater())
+      } else if (this.options.does === 'answers late') client.write(before)
       else if (this.options.does === 'sends errors without SQLSTATE')
         client.write(withoutSqlstate(bytes))
       else if (this.options.does === 'fails when it is done' && bytes.includes(READY)) {
@@ -199,6 +204,16 @@ export class UnrulyServer {
         client.write(message('T', '\0\x01a\0\0\0\0\0\0\0\0\0\0\x19\xff\xff\xff\xff\xff\xff\0\0'))
         this.flood(client, message('D', '\0\x01\0\0\0\x05hello'))
     }
+  }
+
+  private endLater(): void {
+    const { endsAfterMs } = this.options
+    if (endsAfterMs === undefined) void this.endAndComeBack()
+    else
+      this.ending ??= setTimeout(() => {
+        this.ending = undefined
+        void this.endAndComeBack()
+      }, endsAfterMs)
   }
 
   private async endAndComeBack(): Promise<void> {

@@ -1,3 +1,4 @@
+import { answeredBefore } from '../../model/after-answer.js'
 import type { Case } from '../../model/case.js'
 import { type Plan, statementAt, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
@@ -20,7 +21,8 @@ export interface CaseMismatch {
  * `type-select-sum-decimal` or `state-after-alter-table`. It has only lower-case letters, digits and dashes.
  */
 export function slugOf({ plan }: Case, { kind, stepIndex }: CaseMismatch): string {
-  const shown = statementAt(plan, stepIndex)
+  const answered = answeredBefore(plan, stepIndex ?? plan.steps.length - 1)
+  const shown = statementAt(plan, answered ?? stepIndex)
   const isState = kind === 'state' || kind === 'nodes' || kind === 'invariant'
   const about = shown ?? (isState ? lastChange(plan) : statementsOf(plan).at(-1))
   const words = [

@@ -15,7 +15,7 @@ import {
 } from './difference-pattern.js'
 import { involvedTypes } from './fingerprint.js'
 import { evidenceOf } from './seen-in.js'
-import { culprit } from './signature.js'
+import { asBlamed, culprit } from './signature.js'
 import { usesOf } from './uses.js'
 
 /** The properties of a mismatch that a known difference can match. */
@@ -60,19 +60,20 @@ export function differenceKeyOf(
   const former = () =>
     differencePattern(withFormerClasses(evidenceOf(mismatch, evidence)), { ...mismatch }, types)
   const formerShows = NAMES_CLASSES.has(mismatch.mismatch) ? differencePatternText(former()) : shows
+  const blamed = asBlamed(mismatch, plan)
   const text =
     mismatch.stepIndex === undefined
       ? statementsOf(plan)
           .map(({ sql }) => sql)
           .join(';\n')
-      : culprit(mismatch, plan)
+      : culprit(blamed, plan)
   const isOfAny = isOfAnyStatement({ kind: mismatch.mismatch, shows })
-  const format = isOfAny ? undefined : formatOf(plan.steps[mismatch.stepIndex ?? -1])
+  const format = isOfAny ? undefined : formatOf(plan.steps[blamed.stepIndex ?? -1])
   return {
     oracle,
     kind: mismatch.mismatch,
     skeleton: skeleton(text),
-    types: mismatch.stepIndex === undefined ? [] : involvedTypes({ mismatch, evidence }),
+    types: mismatch.stepIndex === undefined ? [] : involvedTypes({ mismatch: blamed, evidence }),
     shows,
     ...(formerShows !== shows && { formerShows }),
     ...(limit !== undefined && { limit }),

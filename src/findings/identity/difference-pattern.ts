@@ -1,5 +1,6 @@
 import { isOutage } from '../../judge/outage.js'
 import { differingCells } from '../../judge/rows/differing-cells.js'
+import { isLivenessCheck } from '../../model/after-answer.js'
 import {
   ABOUT_SQLSTATES,
   AS_NESTED_TEXT,
@@ -84,6 +85,7 @@ export function differencePattern(
     case 'error-class':
       return wrongClass(evidence, mismatch)
     case 'crash':
+      if (isLivenessCheck(evidence.plan, mismatch.stepIndex)) return plain(ENDS_AFTER_ANSWER)
       return { ...otherAnswer(evidence, mismatch), ...whyLost(evidence, mismatch) }
     case 'outcome':
     case 'hang':
@@ -107,6 +109,7 @@ function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern
   return {}
 }
 
+export const ENDS_AFTER_ANSWER = 'the connection is lost after the answer'
 export const NO_SESSION = 'no session: '
 
 /** What `acknowledged-writes` says of a RETURNING that is answered with a tag alone. */

@@ -7,7 +7,7 @@ import type { Mismatch, Oracle } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { differencePattern } from './difference-pattern.js'
 import type { FindingFacts } from './fingerprint.js'
-import { culprit } from './signature.js'
+import { asBlamed, culprit } from './signature.js'
 
 /**
  * Collects the facts from which a finding's id is computed. `types` are those of the subject's profile, by which its
@@ -15,9 +15,10 @@ import { culprit } from './signature.js'
  */
 export function findingFacts(
   oracle: Oracle,
-  mismatch: Mismatch,
+  found: Mismatch,
   { evidence, types = new Map() }: { evidence: Evidence; types?: Profile['types'] },
 ): FindingFacts {
+  const mismatch = asBlamed(found, evidence.plan)
   const text = culprit(mismatch, evidence.plan)
   const part = partedAt(evidence, mismatch, types)
   return {
@@ -26,7 +27,7 @@ export function findingFacts(
     culprit: splitStatements(text)[part]?.text ?? text,
     part,
     evidence,
-    showing: differencePattern(evidence, mismatch, types),
+    showing: differencePattern(evidence, found, types),
   }
 }
 

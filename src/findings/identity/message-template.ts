@@ -22,6 +22,14 @@ export function messageTemplate(message: string, plan: Plan): string {
   )
 }
 
+/** A plan with a column `name` hides that word in "the given name", too. So a hidden word is equal to any other. */
+export function isSameTemplate(one: string, other: string): boolean {
+  const [ours = [], theirs = []] = [one, other].map((text) => text.split(/([\p{L}\p{N}_]+)/u))
+  const isSame = (word: string, at: number) =>
+    word === theirs[at] || [word, theirs[at]].includes('_')
+  return ours.length === theirs.length && ours.every(isSame)
+}
+
 function namesIn(plan: Plan): ReadonlySet<string> {
   const tokens = statementsOf(plan).flatMap(({ sql }) => significantTokens(sql))
   const names = tokens.filter(

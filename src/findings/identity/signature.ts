@@ -1,3 +1,4 @@
+import { answeredBefore, isLivenessCheck } from '../../model/after-answer.js'
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import { type Plan, statementAt } from '../../model/plan.js'
@@ -11,9 +12,10 @@ import {
   answerKind,
   differencePattern,
   differencePatternText,
+  ENDS_AFTER_ANSWER,
   withoutStrayBytes,
 } from './difference-pattern.js'
-import { messageTemplate } from './message-template.js'
+import { isSameTemplate, messageTemplate } from './message-template.js'
 
 export interface FoundMismatch {
   readonly trial: Trial
@@ -91,7 +93,7 @@ function differsFrom(
     oracle.name !== signature.oracle ||
     mismatch.mismatch !== signature.mismatch ||
     !isPartOf(verbsAt(mismatch, evidence.plan), signature.verbs) ||
-    answersOf(mismatch, evidence).join() !== signature.answers.join() ||
+    !isSameTemplate(answersOf(mismatch, evidence).join(), signature.answers.join()) ||
     withoutStrayBytes(patternOf(mismatch, evidence, signature.types)) !==
       withoutStrayBytes(signature.pattern) ||
     failsAnew(evidence.plan, evidence.reference, signature) !== undefined
@@ -117,6 +119,8 @@ export function failsAnew(
  * cannot show the finding.
  */
 export function mayShow(plan: Plan, reference: History, signature: MismatchSignature): boolean {
+  // Without the pause, the server would end during the next candidate.
+  if (signature.pattern === ENDS_AFTER_ANSWER) return isLivenessCheck(plan, plan.steps.length - 1)
   const [wanted] = signature.answers
   if (signature.verbs.size === 0 || reference.records.length === 0) return true
   return plan.steps.some((step, index) => {
@@ -124,6 +128,12 @@ export function mayShow(plan: Plan, reference: History, signature: MismatchSigna
     const isLike = isPartOf(verbsOf(step.statement.sql), signature.verbs)
     return isLike && withoutMessage(wanted) === answer(lastOutcome(reference, index))
   })
+}
+
+/** The mismatch at the step that identifies it: for a server that ends after an answer, that is the answered one. */
+export function asBlamed(mismatch: Mismatch, plan: Plan): Mismatch {
+  const stepIndex = mismatch.mismatch === 'crash' && answeredBefore(plan, mismatch.stepIndex)
+  return typeof stepIndex === 'number' ? { ...mismatch, stepIndex } : mismatch
 }
 
 export function culprit({ stepIndex }: { readonly stepIndex?: number }, plan: Plan): string {

@@ -1,3 +1,4 @@
+import { isLivenessCheck } from '../../model/after-answer.js'
 import type { Evidence } from '../../model/history.js'
 import { aloneIn, type Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
@@ -136,7 +137,7 @@ function simplestPlans(
   const { plan } = trial.evidence
   const { stepIndex = -1 } = mismatch
   const step = plan.steps[stepIndex]
-  if (step?.kind !== 'statement') return []
+  if (step?.kind !== 'statement' || isLivenessCheck(plan, stepIndex)) return []
   const alone = (statement: Statement) => aloneIn(plan, step.session, statement)
   const sent = sentAlike(step.statement)
   const queries = literalQueries(trial.evidence, mismatch, types)

@@ -1,4 +1,5 @@
-import { LOST_SINCE, OWN_SESSION } from '../../model/diagnoses.js'
+import { LIVENESS_CHECK, OWN_SESSION } from '../../model/after-answer.js'
+import { LOST_SINCE } from '../../model/diagnoses.js'
 import { UNFINISHED } from '../../model/outcome.js'
 import type { Headlined } from './headline.js'
 import {
@@ -49,7 +50,8 @@ export function lostText(finding: Headlined): string {
   if (error) return `${closed}${during(finding)}, after the error: ${messageOf(error)}`
   // A process may end a moment after the statement that has harmed it.
   const before = afterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
-  if (stepOf(finding)?.session === OWN_SESSION && before) return closed + before
+  const isOwn = stepOf(finding)?.session === OWN_SESSION || statementOf(finding) === LIVENESS_CHECK
+  if (isOwn && before) return closed + before
   const at = during(finding)
   const isNamed = (finding.observed || finding.reduced) && !at.includes(' after ')
   return afterOwnError(finding) ?? closed + at + (isNamed ? before : '')

@@ -58,7 +58,7 @@ export function headlineOf(asLogged: Headlined): string {
   const { mismatch, oracle = '' } = finding
   const stale = staleCause(finding.diagnosis)
   if (stale) return `${stale}; a short case written for this fault shows it`
-  const ofKind = HAVE_OWN_WORDS.includes(oracle) ? undefined : WORDS[mismatch.mismatch]
+  const ofKind = HAVE_OWN_WORDS.includes(oracle) ? withNeededDelivery : WORDS[mismatch.mismatch]
   const sentence =
     rowsLeft(finding) ?? notCancelled(finding) ?? ofKind?.(finding) ?? mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
@@ -74,6 +74,12 @@ export function headlineOf(asLogged: Headlined): string {
     .join(': ')
   const clipped = clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX)
   return clipped + rewriteOf(finding) + reachOf(finding, said)
+}
+
+/** A smallest case sends its statement as a simple query unless the fault needs another delivery. */
+function withNeededDelivery(finding: Headlined): string | undefined {
+  const isNeeded = finding.reduced?.minimal && withDelivery(stepOf(finding))
+  return isNeeded ? `${finding.mismatch.summary},${atStatement(finding)}` : undefined
 }
 
 /** The headline does not claim that the real client fails. It may ignore the error, or send other messages for the reduced statement. */

@@ -37,7 +37,7 @@ const DELIVERY_WORDS = wordTable({
   describe: 'Describe and no Execute',
 })
 
-export function withDelivery(step: EventStep | undefined): string {
+export function withDelivery(step: Partial<EventStep> | undefined): string {
   const [kind = 'simple', ...options] = step?.delivery?.split(' ') ?? []
   const inWords = (option: string) =>
     DELIVERY_WORDS[option] ??

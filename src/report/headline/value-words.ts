@@ -5,7 +5,7 @@ import { nameOfOid } from '../../types/sql-types.js'
 import { isUnreadable } from '../../values/compare/value-difference.js'
 import type { Headlined } from './headline.js'
 import { inItsFormat, listed, NESTED, TYPES_LENGTH_MAX, typesIn } from './reach.js'
-import { atStatement, stepOf, withDelivery } from './statement-words.js'
+import { atStatement, statementOf, stepOf, withDelivery } from './statement-words.js'
 
 /** How the value was asked for comes after it, and must still fit. */
 const SENT_LENGTH_MAX = 45
@@ -20,7 +20,11 @@ export function wrongValueText(finding: Headlined): string {
   const [type, how] = sighting?.shows.split(': ') ?? []
   const isNestedText = sighting?.fault === AS_NESTED_TEXT
   if (type === undefined || how === undefined)
-    return `${isNestedText ? "lists come as PostgreSQL's arrays and in DuckDB's brackets" : 'a wrong value'}: ${summary}${where}`
+    return isNestedText
+      ? `lists come as PostgreSQL's arrays and in DuckDB's brackets: ${summary}${where}`
+      : (betweenDeliveries(finding) ?? `a wrong value: ${summary}${where}`)
+  if (type === 'UNION' && summary === '(the text NULL) became (NULL)')
+    return `a UNION whose member is NULL is sent as NULL, although it is not NULL itself${where}`
   const names = typeNames(finding, { type, how })
   const types = listed(names, TYPES_LENGTH_MAX)
   if (sighting?.fault === RAW_BYTES)
@@ -35,6 +39,18 @@ export function wrongValueText(finding: Headlined): string {
     unreadableText(finding, { summary, names }) ??
     `a wrong value of type ${types}${manner}: ${summary}${where}`
   )
+}
+
+/** Either of the two may be the wrong one, so both deliveries are named. The first line of a side is `simple, step 1, ...`. */
+function betweenDeliveries(finding: Headlined): string | undefined {
+  const { summary, reference, subject } = finding.mismatch
+  const [, ...values] = /^sent in two ways, (.*) became (.*)$/s.exec(summary) ?? []
+  const ways = [reference, subject].map((side) => /^(.+?), step \d/.exec(side)?.[1])
+  if (values.length === 0 || ways[0] === ways[1]) return undefined
+  const both = ways.map(
+    (delivery, at) => values[at] + (withDelivery({ delivery }) || ' in a simple query'),
+  )
+  return `a value depends on how it is asked for: ${both.join(', ')}, at ${statementOf(finding)}`
 }
 
 /** The type of the wrong value, and how it is wrong: the two halves of `DATE: rounded`. */

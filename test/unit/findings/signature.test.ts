@@ -3,9 +3,10 @@ import {
   differencePattern,
   differencePatternText,
 } from '../../../src/findings/identity/difference-pattern.js'
-import { messageTemplate } from '../../../src/findings/identity/message-template.js'
+import { isSameTemplate, messageTemplate } from '../../../src/findings/identity/message-template.js'
 import type { Evidence } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
+import { planOfStatements } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
 
@@ -72,4 +73,17 @@ test.each([
     statement: statement('SELECT k, s FROM T0'),
   } as const
   expect(messageTemplate(message, { sessions: [], steps: [step], features: [] })).toBe(expected)
+})
+
+test('a message stays the same where a reduction removes a column that is named like one of its words', () => {
+  const templateWith = (sql: string, message: string) =>
+    messageTemplate(message, planOfStatements([statement(sql)]))
+  const whole = templateWith('SELECT f(name) FROM t', 'No function matches the given name')
+  expect(whole).toBe('No function matches the given _')
+  expect(
+    isSameTemplate(whole, templateWith('SELECT f(0)', 'No function matches the given name')),
+  ).toBe(true)
+  expect(
+    isSameTemplate(whole, templateWith('SELECT f(0)', 'No table matches the given name')),
+  ).toBe(false)
 })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { OWN_SESSION } from '../../../src/model/after-answer.js'
 import {
   DIAGNOSES,
   FINITE,
   GOES_ON,
   LOST_SINCE,
-  OWN_SESSION,
   RAW_BYTES,
   UNQUOTED,
 } from '../../../src/model/diagnoses.js'
@@ -887,4 +887,35 @@ test('the statement before a plain query is named with its delivery', () => {
   expect(headline(mismatch, {}, { steps: sent })).toBe(
     'an error comes at SELECT 0 FROM t after CREATE TABLE t (c INT) in the extended protocol: it has no message',
   )
+})
+
+test('of a value that differs between two deliveries, neither is blamed', () => {
+  const mismatch = {
+    mismatch: 'value',
+    summary: 'sent in two ways, (0) became (0.00)',
+    reference: 'simple, step 1, session a on any\n0',
+    subject: 'extended results=binary, step 2, session a on any\n0.00',
+  }
+  expect(headline(mismatch, { text: 'FROM t' })).toBe(
+    'a value depends on how it is asked for: (0) in a simple query, (0.00) in the extended protocol with binary results, at FROM t',
+  )
+})
+
+test('a UNION with a NULL member is not called a text', () => {
+  const mismatch = { mismatch: 'value', summary: '(?"NULL") became (NULL)' }
+  const sighting = { skeleton: '', types: [], shows: 'UNION: a value became NULL' }
+  expect(headline(mismatch, { text: 'FROM t' }, { sighting, ...SMALLEST })).toBe(
+    'a UNION whose member is NULL is sent as NULL, although it is not NULL itself at FROM t',
+  )
+})
+
+test("an oracle's own words get the delivery that the smallest case needs", () => {
+  const said = (delivery: string | undefined, more: object) =>
+    headline(
+      { mismatch: 'tag', summary: 'it lies' },
+      { text: 'COMMIT', delivery },
+      { oracle: 'commit-protocol', ...more },
+    )
+  expect(said('prepared', SMALLEST)).toBe('it lies, at COMMIT as a prepared statement')
+  expect([said('prepared', {}), said(undefined, SMALLEST)]).toEqual(['it lies', 'it lies'])
 })

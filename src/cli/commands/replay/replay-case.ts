@@ -5,6 +5,7 @@ import { brokenExpectation } from '../../../campaign/vacuous-agreement.js'
 import type { LoadedCase } from '../../../cases/import/load.js'
 import type { KnownDifferences } from '../../../findings/accepted/known-differences.js'
 import { knownMatched, skippedAsKnown } from '../../../findings/accepted/known-events.js'
+import { goneAfterCase } from '../../../findings/ends-after-answer.js'
 import { FindingsLog } from '../../../findings/findings-log.js'
 import type { Investigation } from '../../../findings/investigate/investigate.js'
 import type { CaseInParts } from '../../../findings/rest-of-case.js'
@@ -98,15 +99,11 @@ async function tryCase(
 }
 
 /** The kind of mismatch that the case once showed, if it is fixed: every oracle that can judge the case agrees now. */
-function mendedBy({ verdicts, evidence }: Trial, { loaded }: NamedCase): string | undefined {
+function mendedBy({ verdicts }: Trial, { loaded }: NamedCase): string | undefined {
   const { kind, oracle } = loaded.case.header
   const now = verdicts.find((one) => oracle === undefined || one.oracle.name === oracle)
   const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
-  // A server may end after its last answer.
-  const isGone = evidence.subject.state.some(
-    (one) => 'outcome' in one && one.outcome?.kind === 'unknown',
-  )
-  return isClean && !isGone && now?.verdict.kind === 'agree' ? kind : undefined
+  return isClean && now?.verdict.kind === 'agree' ? kind : undefined
 }
 
 export function finishedEvent(
@@ -162,7 +159,10 @@ async function look(trial: Trial, one: NamedCase, place: LookPlace): Promise<Loo
   if (found) return lookAt(found, trial, one, place)
   // A statement that is never answered is a finding, whatever the oracles of the run judge.
   const { run, investigation } = place
-  const ofAnswers = judged(trial.evidence, run.opened.sides, [unanswered])
+  const { sides } = run.opened
+  const ofAnswers =
+    (await goneAfterCase(trial, sides, investigation.settings)) ??
+    judged(trial.evidence, sides, [unanswered])
   const grave = mismatchOf(ofAnswers)
   // What clients at once do to each other is for their own oracles.
   if (!grave || trial.evidence.concurrent) return { trial, because: undefined, events: [] }

@@ -1,0 +1,65 @@
+import { lostIn } from '../execute/ends-connection.js'
+import { isLivenessCheck, withLivenessCheck } from '../model/after-answer.js'
+import type { Step } from '../model/plan.js'
+import { unlessCutShort } from '../trial/cut-short.js'
+import { type Sides, type Trial, type TrialSettings, tryPlan } from '../trial/trial.js'
+import { differencesIn, isSurvived } from './differences.js'
+import type { LookPlace } from './isolate.js'
+import { foundLoss } from './loss.js'
+import type { WaitingDifference } from './queue.js'
+import { unanswered } from './unanswered.js'
+
+/**
+ * Finds the statement after whose answer the server ends, where a later one only found it gone. Bisects for the fewest first
+ * steps after which the liveness check gets no answer. Undefined if all steps before the lost statement leave the server alive.
+ */
+export async function endsAfterAnswer(
+  waiting: WaitingDifference,
+  { sides, known, investigation: { oracles, settings } }: LookPlace,
+): Promise<(WaitingDifference & { readonly answered: Step }) | undefined> {
+  const { mismatch, evidence } = waiting.difference
+  const { stepIndex = 0 } = mismatch
+  if (mismatch.mismatch !== 'crash' || isSurvived(waiting.difference)) return undefined
+  const endingAfter = async (stepCount: number): Promise<Trial | undefined> => {
+    const plan = withLivenessCheck(evidence.plan, stepCount)
+    const trial = plan && (await tryPlan(plan, sides, oracles, settings))
+    const check = trial?.evidence.subject.records[stepCount]
+    return check && lostIn(check) && trial
+  }
+  let trial = await endingAfter(stepIndex)
+  for (let [alive, ended] = [0, stepIndex]; trial && ended - alive > 1; ) {
+    const middle = Math.floor((alive + ended) / 2)
+    const shorter = await endingAfter(middle)
+    ;[alive, ended, trial] = shorter ? [alive, middle, shorter] : [middle, ended, trial]
+  }
+  if (!trial) return undefined
+  const { plan } = trial.evidence
+  const { all } = differencesIn(trial, sides.profile, known)
+  const difference = all.find(
+    ({ key, mismatch }) => key.kind === 'crash' && isLivenessCheck(plan, mismatch.stepIndex),
+  )
+  const answered = plan.steps.at(-2)
+  return difference && answered && { difference, others: all, trial, from: waiting.from, answered }
+}
+
+/**
+ * The case with the liveness check, if every statement was answered and the query for the end state lost its connection. Where the
+ * server stays away, that loss stands for the answer to the check.
+ */
+export async function goneAfterCase(
+  { evidence: { plan: whole, subject, concurrent } }: Trial,
+  sides: Sides,
+  settings: TrialSettings,
+): Promise<Trial | undefined> {
+  const outcomes = subject.state.flatMap((one) => ('outcome' in one && one.outcome) || [])
+  const lost = lostIn({ outcomes })
+  const stepIndex = whole.steps.length
+  const isNew = lost && !concurrent && !subject.records.some((one) => lostIn(one))
+  const plan = isNew && withLivenessCheck(whole, stepIndex)
+  const last = subject.records.at(-1)
+  if (!plan || !last) return undefined
+  const again = await unlessCutShort(() => tryPlan(plan, sides, [unanswered], settings))
+  if (again) return again
+  const records = [...subject.records, { ...last, stepIndex, outcomes: [lost] }]
+  return (await foundLoss({ plan, records }, sides, { settings, oracles: [] })).trial
+}

@@ -1,0 +1,36 @@
+import { type Plan, statementAt } from './plan.js'
+import { statement } from './statement.js'
+
+/** The name of the session for a statement of goldeneye's own that is appended to a case. */
+export const OWN_SESSION = 'goldeneye'
+
+/**
+ * A server may answer a statement and end a moment later, as one does that applies its log in the background. Then chance decides
+ * which statement gets no answer. This one takes its place: it is sent after a pause, so it finds the server gone every time.
+ */
+export const LIVENESS_CHECK = "SELECT 'alive after half a second'"
+export const LIVENESS_PAUSE_MS = 500
+
+export function isLivenessCheck(plan: Plan, stepIndex: number | undefined): boolean {
+  return statementAt(plan, stepIndex)?.sql === LIVENESS_CHECK
+}
+
+/** The first steps of a plan, and the liveness check in the session of their last statement. Undefined if they have none. */
+export function withLivenessCheck(plan: Plan, stepCount: number): Plan | undefined {
+  const last = plan.steps[statementBefore(plan, stepCount) ?? -1]
+  if (!last || plan.clients) return undefined
+  const { session } = last
+  const check = { kind: 'statement', session, statement: statement(LIVENESS_CHECK) } as const
+  return { ...plan, steps: [...plan.steps.slice(0, stepCount), check] }
+}
+
+/** The statement that is blamed where this step gets no answer and is goldeneye's own. Undefined for a step of the case. */
+export function answeredBefore(plan: Plan, stepIndex = -1): number | undefined {
+  const isOwn = isLivenessCheck(plan, stepIndex) || plan.steps[stepIndex]?.session === OWN_SESSION
+  return isOwn ? statementBefore(plan, stepIndex) : undefined
+}
+
+function statementBefore({ steps }: Plan, stepIndex: number): number | undefined {
+  const at = steps.slice(0, stepIndex).findLastIndex(({ kind }) => kind === 'statement')
+  return at < 0 ? undefined : at
+}
