@@ -174,7 +174,7 @@ test('nothing of a machine or a registry is committed', () => {
 })
 
 /** Whoever takes the project over reads all of it. A commit that raises this says for what. */
-const LINES_MAX = 119_202
+const LINES_MAX = 119_200
 
 test('the sources stay as long as one can read', () => {
   const lines = sources('src', 'workloads', 'oracles').map(

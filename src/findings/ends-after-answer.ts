@@ -1,6 +1,6 @@
 import { lostIn } from '../execute/ends-connection.js'
 import { isLivenessCheck, withLivenessCheck } from '../model/after-answer.js'
-import type { Step } from '../model/plan.js'
+import type { History } from '../model/history.js'
 import { unlessCutShort } from '../trial/cut-short.js'
 import { type Sides, type Trial, type TrialSettings, tryPlan } from '../trial/trial.js'
 import { differencesIn, isSurvived } from './differences.js'
@@ -9,14 +9,11 @@ import { foundLoss } from './loss.js'
 import type { WaitingDifference } from './queue.js'
 import { unanswered } from './unanswered.js'
 
-/**
- * Finds the statement after whose answer the server ends, where a later one only found it gone. Bisects for the fewest first
- * steps after which the liveness check gets no answer. Undefined if all steps before the lost statement leave the server alive.
- */
+/** Bisects for the statement after whose answer the server ends. Undefined if the server survives all steps before the lost one. */
 export async function endsAfterAnswer(
   waiting: WaitingDifference,
   { sides, known, investigation: { oracles, settings } }: LookPlace,
-): Promise<(WaitingDifference & { readonly answered: Step }) | undefined> {
+): Promise<WaitingDifference | undefined> {
   const { mismatch, evidence } = waiting.difference
   const { stepIndex = 0 } = mismatch
   if (mismatch.mismatch !== 'crash' || isSurvived(waiting.difference)) return undefined
@@ -38,21 +35,22 @@ export async function endsAfterAnswer(
   const difference = all.find(
     ({ key, mismatch }) => key.kind === 'crash' && isLivenessCheck(plan, mismatch.stepIndex),
   )
-  const answered = plan.steps.at(-2)
-  return difference && answered && { difference, others: all, trial, from: waiting.from, answered }
+  return difference && { difference, others: all, trial, from: waiting.from }
 }
 
-/**
- * The case with the liveness check, if every statement was answered and the query for the end state lost its connection. Where the
- * server stays away, that loss stands for the answer to the check.
- */
+/** The first query for the end state that got no answer. */
+export function endStateLoss({ state }: History) {
+  const outcomes = state.map((one) => ('outcome' in one ? one.outcome : undefined))
+  return outcomes.find((one) => one?.kind === 'unknown')
+}
+
+/** Runs a case again with the liveness check if only its end state got no answer. If the server stays away, the check counts as lost. */
 export async function goneAfterCase(
   { evidence: { plan: whole, subject, concurrent } }: Trial,
   sides: Sides,
   settings: TrialSettings,
 ): Promise<Trial | undefined> {
-  const outcomes = subject.state.flatMap((one) => ('outcome' in one && one.outcome) || [])
-  const lost = lostIn({ outcomes })
+  const lost = lostIn({ outcomes: [endStateLoss(subject) ?? []].flat() })
   const stepIndex = whole.steps.length
   const isNew = lost && !concurrent && !subject.records.some((one) => lostIn(one))
   const plan = isNew && withLivenessCheck(whole, stepIndex)

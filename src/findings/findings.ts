@@ -88,7 +88,7 @@ export class Findings {
   private readonly writes: WrongWrite[]
   private readonly stale: InvestigatorPlace['stale'] = new Map()
   /** The steps after whose answer the server has ended. */
-  private readonly endings = new WeakSet<Step>()
+  private readonly endings = new Set<Step | undefined>()
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
@@ -323,7 +323,7 @@ export class Findings {
     this.record.finding(finding, cause, waiting)
   }
 
-  /** The part, blocked at the step that is known to end the server by now, and not at the one that found it gone. */
+  /** The rest of a case must leave out the step that ends the server, and not the one that found it gone. */
   blockedEarlier({ trial, blockedAt }: JudgedPart): JudgedPart {
     const at = trial.evidence.plan.steps.findIndex((step) => this.endings.has(step))
     return { trial, blockedAt: at >= 0 && blockedAt !== undefined ? at : blockedAt }
@@ -340,7 +340,7 @@ export class Findings {
     const where = { sides, known: options.known, investigation }
     const ended = await untilReached(sides, options.signal, () => endsAfterAnswer(seen, where))
     if (!ended) return new Investigator(seen, this.placeOf(seen), investigation).run()
-    this.endings.add(ended.answered)
+    this.endings.add(ended.trial.evidence.plan.steps.at(-2))
     const cause = ended.difference.known ?? this.explaining(ended.difference)
     if (cause) this.again(cause, ended)
     return cause ?? new Investigator(ended, this.placeOf(ended), investigation).run()

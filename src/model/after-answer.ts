@@ -4,10 +4,7 @@ import { statement } from './statement.js'
 /** The name of the session for a statement of goldeneye's own that is appended to a case. */
 export const OWN_SESSION = 'goldeneye'
 
-/**
- * A server may answer a statement and end a moment later, as one does that applies its log in the background. Then chance decides
- * which statement gets no answer. This one takes its place: it is sent after a pause, so it finds the server gone every time.
- */
+/** A server may end a moment after an answer. This statement is sent after a pause, so it is always the one that finds it gone. */
 export const LIVENESS_CHECK = "SELECT 'alive after half a second'"
 export const LIVENESS_PAUSE_MS = 500
 
@@ -24,7 +21,7 @@ export function withLivenessCheck(plan: Plan, stepCount: number): Plan | undefin
   return { ...plan, steps: [...plan.steps.slice(0, stepCount), check] }
 }
 
-/** The statement that is blamed where this step gets no answer and is goldeneye's own. Undefined for a step of the case. */
+/** If goldeneye has appended this step, the index of the statement before it, which is blamed for a crash. */
 export function answeredBefore(plan: Plan, stepIndex = -1): number | undefined {
   const isOwn = isLivenessCheck(plan, stepIndex) || plan.steps[stepIndex]?.session === OWN_SESSION
   return isOwn ? statementBefore(plan, stepIndex) : undefined

@@ -21,7 +21,8 @@ export interface CaseMismatch {
  * `type-select-sum-decimal` or `state-after-alter-table`. It has only lower-case letters, digits and dashes.
  */
 export function slugOf({ plan }: Case, { kind, stepIndex }: CaseMismatch): string {
-  const answered = answeredBefore(plan, stepIndex ?? plan.steps.length - 1)
+  const last = stepIndex ?? plan.steps.length - 1
+  const answered = kind === 'crash' ? answeredBefore(plan, last) : undefined
   const shown = statementAt(plan, answered ?? stepIndex)
   const isState = kind === 'state' || kind === 'nodes' || kind === 'invariant'
   const about = shown ?? (isState ? lastChange(plan) : statementsOf(plan).at(-1))

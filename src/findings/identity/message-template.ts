@@ -22,7 +22,7 @@ export function messageTemplate(message: string, plan: Plan): string {
   )
 }
 
-/** A plan with a column `name` hides that word in "the given name", too. So a hidden word is equal to any other. */
+/** With a column `name` in the plan, "the given name" becomes "the given _", too. So `_` matches any word. */
 export function isSameTemplate(one: string, other: string): boolean {
   const [ours = [], theirs = []] = [one, other].map((text) => text.split(/([\p{L}\p{N}_]+)/u))
   const isSame = (word: string, at: number) =>

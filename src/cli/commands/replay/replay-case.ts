@@ -5,7 +5,7 @@ import { brokenExpectation } from '../../../campaign/vacuous-agreement.js'
 import type { LoadedCase } from '../../../cases/import/load.js'
 import type { KnownDifferences } from '../../../findings/accepted/known-differences.js'
 import { knownMatched, skippedAsKnown } from '../../../findings/accepted/known-events.js'
-import { goneAfterCase } from '../../../findings/ends-after-answer.js'
+import { endStateLoss, goneAfterCase } from '../../../findings/ends-after-answer.js'
 import { FindingsLog } from '../../../findings/findings-log.js'
 import type { Investigation } from '../../../findings/investigate/investigate.js'
 import type { CaseInParts } from '../../../findings/rest-of-case.js'
@@ -99,11 +99,13 @@ async function tryCase(
 }
 
 /** The kind of mismatch that the case once showed, if it is fixed: every oracle that can judge the case agrees now. */
-function mendedBy({ verdicts }: Trial, { loaded }: NamedCase): string | undefined {
+function mendedBy({ verdicts, evidence }: Trial, { loaded }: NamedCase): string | undefined {
   const { kind, oracle } = loaded.case.header
   const now = verdicts.find((one) => oracle === undefined || one.oracle.name === oracle)
   const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
-  return isClean && now?.verdict.kind === 'agree' ? kind : undefined
+  return isClean && !endStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
+    ? kind
+    : undefined
 }
 
 export function finishedEvent(
