@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import pg from 'pg'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { type Lab, startLab } from '../../src/targets/lab/lab.js'
-import { query, RawClient } from '../unit/targets/lab/pgwire/harness.js'
+import { parse, query, RawClient, sync } from '../unit/targets/lab/pgwire/harness.js'
 
 const NAMES = ['n1', 'n2', 'n3']
 let directory: string
@@ -149,6 +149,25 @@ test('transactions, their errors and temporary tables', async () => {
   expect((await client.query('COMMIT')).command).toBe('ROLLBACK')
   await client.query('CREATE TEMP TABLE mine AS SELECT 7 AS i')
   expect(await rows(client, 'SELECT i FROM mine')).toEqual([['7']])
+})
+
+test('a Parse begins the snapshot of a transaction on every node', async () => {
+  const other = await connect(followers()[0])
+  await other.query("ATTACH ':memory:' AS parsed; CREATE TABLE parsed.t (i INT)")
+  await everywhere('FROM parsed.t')
+  const client = await RawClient.ready(lab.endpoints[0]?.port ?? 0)
+  const say = (...messages: Buffer[]) => {
+    client.send(...messages)
+    return client.summary()
+  }
+  await say(query('BEGIN'))
+  expect(await say(parse('FROM parsed.t'), sync)).toBe('1 Z:T')
+  await other.query('INSERT INTO parsed.t VALUES (7)')
+  await say(query('INSERT INTO parsed.t SELECT count(*) FROM parsed.t'))
+  expect(await say(query('COMMIT'))).toBe('C:COMMIT Z:I')
+  client.close()
+  expect(await everywhere('FROM parsed.t ORDER BY i')).toEqual(NAMES.map(() => [['0'], ['7']]))
+  await other.query('DETACH parsed')
 })
 
 test('a node that is started again has the databases that were attached', async () => {

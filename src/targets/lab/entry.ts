@@ -3,6 +3,7 @@ import type { EngineParameter, Login } from './engine.js'
 /** What the clients of all nodes do. Every node executes the entries of the lab's log in their order. */
 export type Entry =
   | Execute
+  | Describe
   | Abort
   /** Ends all sessions whose names begin with this. */
   | { readonly kind: 'close'; readonly sessions: string }
@@ -18,6 +19,13 @@ export interface Execute {
   readonly leaves?: 'setting' | 'temporary'
   /** How often it is executed where a mutant is on; else once. */
   readonly times?: 0 | 2
+}
+
+/** A Parse in a transaction. DuckDB takes its snapshot of a database when it first binds a statement to it, so every node must do so at the same place. */
+export interface Describe extends Pick<Execute, 'session' | 'login' | 'sql'> {
+  readonly kind: 'describe'
+  /** Of the parameters; empty where the client has declared none. */
+  readonly types: readonly string[]
 }
 
 /** A statement of a transaction was interrupted at the node of its client, so no node goes on with it. */

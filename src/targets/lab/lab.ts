@@ -194,7 +194,7 @@ export class Lab implements LabOfNodes {
   }
 
   log(entry: Entry, from: NodeProcess): void {
-    if (entry.kind === 'execute' && !this.hasMajority()) {
+    if ('sql' in entry && !this.hasMajority()) {
       from.tell('refuse', entry.session)
       return
     }

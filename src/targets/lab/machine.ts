@@ -2,8 +2,9 @@ import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { CHANGES_ROWS } from '../../faults/shapes.js'
+import type { Description } from '../duckdb/describe.js'
 import { EngineError, type EngineResult, type EngineSession, type Login } from './engine.js'
-import type { Abort, Entry, Execute } from './entry.js'
+import type { Abort, Describe, Entry, Execute } from './entry.js'
 import { attachedFile } from './local/full-path.js'
 import type { LocalEngine } from './local-engine.js'
 import type { ReadGate } from './read-gate.js'
@@ -45,7 +46,7 @@ export interface MachineSession {
 
 /** The client of a statement that is in the log, or on its way there. */
 interface Waiting {
-  readonly resolve: (result: EngineResult) => void
+  readonly resolve: (answer: EngineResult | Description) => void
   readonly reject: (error: EngineError) => void
 }
 
@@ -81,10 +82,12 @@ export class Machine {
     }
   }
 
-  /** Has every node execute a statement, and gives this node's answer. */
-  submit(entry: Execute): Promise<EngineResult> {
+  /** Has every node execute or describe a statement, and gives this node's answer. */
+  submit(entry: Execute): Promise<EngineResult>
+  submit(entry: Describe): Promise<Description>
+  submit(entry: Execute | Describe): Promise<EngineResult | Description> {
     const { session } = entry
-    const answer = new Promise<EngineResult>((resolve, reject) => {
+    const answer = new Promise<EngineResult | Description>((resolve, reject) => {
       this.clients.set(session, { resolve, reject })
       this.options.log(entry)
     })
@@ -141,8 +144,19 @@ export class Machine {
     this.index += 1
     if (entry.kind === 'close') await this.close(entry.sessions)
     else if (entry.kind === 'abort') await this.abort(entry)
+    else if (entry.kind === 'describe') await this.describe(entry)
     else if (!this.interrupted.delete(this.index)) await this.execute(entry)
     await this.options.between?.(this.index)
+  }
+
+  private async describe({ session: id, login, sql, types }: Describe): Promise<void> {
+    const { engine } = await this.session(id, login)
+    const client = this.clients.get(id)
+    const declared = types.map((type) => type || undefined)
+    await engine.describe(sql, declared).then(client?.resolve, (error) => {
+      if (!(error instanceof EngineError)) throw error
+      client?.reject(error)
+    })
   }
 
   private async execute(entry: Execute): Promise<void> {

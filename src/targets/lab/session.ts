@@ -55,7 +55,14 @@ export class ClusterSession implements EngineSession {
   async describe(sql: string, types: readonly (string | undefined)[]): Promise<Description> {
     const level = readLevelStatement(sql, this.level)
     if (level) return { parameters: [], columns: level.result.columns }
-    return this.read(() => this.engine.describe(sql, types))
+    if (this.status() !== 'T') return this.read(() => this.engine.describe(sql, types))
+    const entry = {
+      session: this.id,
+      login: this.session.login,
+      sql,
+      types: types.map((one) => one ?? ''),
+    }
+    return withMajority(() => this.host.machine.submit({ kind: 'describe', ...entry }))
   }
 
   async execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult> {
