@@ -41,6 +41,7 @@ export {
   type AskedStatement,
   askedIn,
   endOfWrite,
+  wholeReads,
   writesIn,
 } from './judge/answered-writes.js'
 export { compareOutcomes, type OutcomeVerdict } from './judge/compare-outcomes.js'

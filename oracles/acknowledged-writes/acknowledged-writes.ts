@@ -11,6 +11,7 @@ import {
   mayLeaderBeOld,
   type Profile,
   verdictOf,
+  wholeReads,
   writesIn,
 } from '../../src/building-blocks.js'
 import { rightRows, wrongRow } from './contents.js'
@@ -30,11 +31,12 @@ export const acknowledgedWrites = defineOracle({
     const events = concurrent?.clients.flat() ?? []
     const writes = writesIn(events)
     const reads = new Reads(askedIn(events))
+    const whole = wholeReads(askedIn(events))
     const because = whyNothingIsProved(writes, reads)
     if (because !== undefined) return { kind: 'inconclusive', because, ignored: [] }
     // What is there at the end says most about the cause, so it comes first.
     const found =
-      wrongContents(writes, reads) ??
+      wrongContents(writes, whole) ??
       wrongTotal(writes, reads.about('all counters')) ??
       firstOf(writes, wrongAnswer) ??
       wrongOrder(writes) ??
@@ -42,9 +44,13 @@ export const acknowledgedWrites = defineOracle({
       wrongRead(reads.about('sums by session'), writes, rulesOf(concurrent, profile))
     const isOld =
       found?.mismatch === 'stale-read' && concurrent && mayLeaderBeOld(concurrent, profile)
-    return verdictOf(found && !isOld ? [found] : [], withoutAnswer(writes))
+    if (found && !isOld) return verdictOf([found], withoutAnswer(writes))
+    if (whole.length === 0) return { kind: 'inconclusive', because: CUT, ignored: [] }
+    return verdictOf([], withoutAnswer(writes))
   },
 })
+
+const CUT = 'nobody could read the rows afterwards: the endpoint sends fewer than it counts'
 
 function hasWrites(events: readonly ClientEvent[]): boolean {
   return events.some((event) => event.kind === 'note' && event.note.kind === 'writes')
@@ -65,9 +71,9 @@ function whyNothingIsProved(writes: readonly AnsweredWrite[], reads: Reads): str
   return reads.about('all rows').length === 0 ? 'nobody could read the rows afterwards' : undefined
 }
 
-function wrongContents(writes: readonly AnsweredWrite[], reads: Reads): Mismatch | undefined {
+function wrongContents(writes: readonly AnsweredWrite[], reads: readonly AskedStatement[]) {
   const right = rightRows(writes)
-  return firstOf(reads.about('all rows'), (read) => wrongRow(read, right))
+  return firstOf(reads, (read) => wrongRow(read, right))
 }
 
 function wrongOwnRows({ session, row = [], outcomes }: AskedStatement): Mismatch | undefined {

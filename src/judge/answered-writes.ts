@@ -56,3 +56,17 @@ export function askedIn(events: readonly ClientEvent[]): readonly AskedStatement
     return [{ ...event, ...note }]
   })
 }
+
+/**
+ * The reads of all rows that can show a lost write. One with fewer rows than its session has just counted cannot: the answer
+ * was cut, or came from another node.
+ */
+export function wholeReads(asked: readonly AskedStatement[]): readonly AskedStatement[] {
+  const counts = new Map<string, number>()
+  return asked.filter(({ session, about, outcomes }) => {
+    const last = outcomes.at(-1)
+    if (last?.kind !== 'rows') return false
+    if (about === 'totals') counts.set(session, Number(last.rows[0]?.[0]))
+    return about === 'all rows' && !(last.rows.length < (counts.get(session) ?? 0))
+  })
+}

@@ -5,7 +5,6 @@ import {
   type Client,
   type ClientRoutine,
   connected,
-  must,
   wait,
 } from '../attach-storm/at-once/talk.js'
 import { ALL_COUNTERS, ALL_ROWS, SUMS_BY_SESSION, TOTALS } from './texts.js'
@@ -68,7 +67,7 @@ function* agreed(
 ): ClientRoutine<void> {
   const { lists } = share(newStorm)
   for (let left = tries; left > 0; left -= 1) {
-    const last = (yield* must(TOTALS)).outcomes.at(-1)
+    const last = (yield* ask('totals', TOTALS)).outcomes.at(-1)
     lists.set(session, last?.kind === 'rows' ? JSON.stringify(last.rows) : '')
     if (lists.size >= readers && new Set(lists.values()).size === 1) return
     yield* wait(waitMs)

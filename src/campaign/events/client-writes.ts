@@ -1,4 +1,10 @@
-import { type AnsweredWrite, askedIn, endOfWrite, writesIn } from '../../judge/answered-writes.js'
+import {
+  type AnsweredWrite,
+  askedIn,
+  endOfWrite,
+  wholeReads,
+  writesIn,
+} from '../../judge/answered-writes.js'
 import {
   type Attempt,
   attemptsOf,
@@ -66,9 +72,9 @@ function transactionsIn(events: readonly ClientEvent[]): readonly ClientWrite[] 
 export function lostWrites(clients: readonly (readonly ClientEvent[])[]) {
   const events = clients.find((group) => group.some(({ kind }) => kind === 'fault'))
   const order = newestOrder(clients.flatMap(ordersIn))
-  const reads = clients.flatMap(askedIn).flatMap(({ about, outcomes }) => {
+  const reads = wholeReads(clients.flatMap(askedIn)).flatMap(({ outcomes }) => {
     const last = outcomes.at(-1)
-    return about === 'all rows' && last?.kind === 'rows' ? [last.rows] : []
+    return last?.kind === 'rows' ? [last.rows] : []
   })
   if (!events || (!order && reads.length === 0)) return undefined
   const writes = clientWrites(events)

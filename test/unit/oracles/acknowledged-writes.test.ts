@@ -76,6 +76,14 @@ test('each acknowledged write is there once', () => {
   expect(end(['1', '7'], ['2', '1'])).toMatch(/^stray-commit/)
 })
 
+test('a read with fewer rows than the endpoint counts shows no lost write', () => {
+  const end = (count: string, ...cells: Cell[][]) =>
+    judge(INSERTED, reads('totals', rows([count])), reads('all rows', rows(...cells)))
+  expect(end('1')).toBe('inconclusive')
+  expect(end('0')).toMatch(/^lost-commit/)
+  expect(end('1', ['1', '5'])).toBe('agree')
+})
+
 test('a write without an answer is there or not, but not twice', () => {
   const lost = writes('a', change('1', '5', '7'), NO_ANSWER, [3, 4])
   const end = (...cells: Cell[][]) => judge(INSERTED, lost, reads('all rows', rows(...cells)))
