@@ -10,6 +10,7 @@ import {
   hasOneRow,
   type Ignored,
   type Inconclusive,
+  isTimeout,
   type Mismatch,
   type MismatchKind,
   type Outcome,
@@ -143,7 +144,9 @@ function judgeStep(evidence: Evidence, stepIndex: number, rules: CaseRules): Ver
     const comparison = comparisonAt(evidence, { stepIndex, answer, answers }, profile)
     ignored.push(...leftOut(comparison, left))
     if (isUndetermined(evidence, stepIndex, answer)) return agree([notRepeated(comparison)])
-    const compared = compareOutcomes(left, right, { ...rules, comparison })
+    // A client waits for ReadyForQuery, however complete the answer before it is.
+    const due = left ?? (right && isTimeout(right) ? reference.outcomes.at(-1) : undefined)
+    const compared = compareOutcomes(due, right, { ...rules, comparison })
     if (compared.kind === 'undecided') {
       return { kind: 'inconclusive', because: compared.because, stepIndex, ignored }
     }

@@ -176,7 +176,7 @@ export class Causes {
     const upstream =
       this.find(upstreamOf(plan, key, minimal), before) ??
       this.find(
-        minimal ? [isOfStored(key) && COMPUTES_WRONG, skippedOf(plan, key)] : [],
+        minimal ? [isOfStored(key) && COMPUTES_WRONG, ...skippedOf(plan, key)] : [],
         () => features,
       ) ??
       this.find([finding.attribution?.diagnosis === RIGHT_ROWS && COMPUTES_WRONG], featuresOfDigest)

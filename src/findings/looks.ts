@@ -1,5 +1,5 @@
 import { CLOSES_ALL } from '../judge/outage.js'
-import { causeOf, DIAGNOSES, FINITE, RAW_BYTES } from '../model/diagnoses.js'
+import { causeOf, DIAGNOSES, FINITE, GOES_ON, NOT_READY, RAW_BYTES } from '../model/diagnoses.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import { type Plan, statementsOf } from '../model/plan.js'
 import { type MismatchKind, OUTAGE_ORACLE } from '../model/verdict.js'
@@ -90,10 +90,13 @@ export function silenceOf({ kind, oracle }: DifferenceKey): Look {
   return isUnanswered({ mismatch: kind }) && oracle !== OUTAGE_ORACLE && `no answer: ${kind}`
 }
 
-/** In a pipeline, the next answer comes in place of one that never comes. */
-export function skippedOf(plan: Plan, key: DifferenceKey): Look {
-  const isPiped = statementsOf(plan).at(-1)?.delivery === 'pipeline'
-  return isPiped && key.shows.endsWith('has no place here') && silenceOf({ ...key, kind: 'hang' })
+/** In a pipeline, the next answer comes in place of one that never comes, or of a ReadyForQuery. */
+export function skippedOf(plan: Plan, key: DifferenceKey): readonly Look[] {
+  const { delivery, wire } = statementsOf(plan).at(-1) ?? {}
+  if (delivery !== 'pipeline' || !key.shows.endsWith('has no place here')) return []
+  const hang = { ...key, kind: 'hang', fault: NOT_READY } as const
+  const shows = key.fault === GOES_ON ? ' where error ' : ''
+  return [silenceOf(hang), wire?.sync === 'each' && mannerOf({ ...hang, shows })]
 }
 
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in what OF_ROWS names. */
@@ -268,6 +271,9 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
       .replace(DESCRIBED_AS_BINARY, 'described as binary'),
   // A node that lets nobody in fails any statement.
   crash: ({ fault }) => fault?.startsWith(NO_SESSION) && fault,
+  // The path of an error has code of its own.
+  hang: ({ fault, shows }) =>
+    fault && `${fault}${/ where error /.test(shows) ? ' after an error' : ''}`,
   // In a text of several statements, `shows` may be of another one than that with the error.
   'error-class': ({ fault }) => fault,
   type: ({ fault }) => fault,

@@ -59,6 +59,7 @@ export const FINITE = 'infinity became a moment'
 /** A nested value comes as JSON, or as DuckDB prints it. */
 export const AS_NESTED_TEXT = 'JSON'
 export const GOES_ON = 'answers after an error'
+export const NOT_READY = 'no ReadyForQuery'
 
 /** `observed` of a finding contains this if the endpoint never answered again after the statement. */
 export const LOST_SINCE = '; since then '

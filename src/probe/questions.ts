@@ -77,6 +77,11 @@ const WAYS: readonly Statement[] = [
   // A server that sends errors only at the Sync hangs at any statement that it refuses by mistake.
   statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
   statement('SELECT 4'),
+  // Many drivers have a statement described before they bind it.
+  statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
+  // Drivers and pools send an empty query to see whether a connection is alive.
+  statement(';'),
+  statement(';', { delivery: 'extended' }),
 ]
 
 /** In a plan of their own, so that no other difference hides that they all have one SQLSTATE. */
@@ -88,6 +93,8 @@ const ERRORS: readonly Statement[] = [
 
 const TABLE = 'CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR)'
 const ROWS = 'SELECT i, v FROM t'
+const NO_UPSERT =
+  "INSERT INTO t VALUES (1, 'b') ON CONFLICT (i) DO UPDATE SET v = 'c' WHERE t.v = 'z'"
 const NOW = 'INSERT INTO t VALUES (now())'
 
 const TRANSACTIONS: readonly (readonly string[])[] = [
@@ -107,6 +114,7 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
   ],
   [TABLE, 'START TRANSACTION', "INSERT INTO t VALUES (3, 'c')", 'ROLLBACK', ROWS],
   [TABLE, 'EXPLAIN INSERT INTO t (i) VALUES (1)', ROWS],
+  [TABLE, "INSERT INTO t VALUES (1, 'a')", NO_UPSERT, ROWS],
   [
     'CREATE TABLE t (c TIMESTAMPTZ)',
     'BEGIN',

@@ -44,6 +44,7 @@ test.each<[MutantName, string]>([
   ['delete-using-ignores-condition', 'DELETE FROM t USING'],
   ['merge-condition-ignored', 'WHEN MATCHED AND'],
   ['merge-branches-reversed', 'WHEN MATCHED AND'],
+  ['conflict-condition-ignored', 'DO UPDATE'],
   ['names-cut', 'long_name_'],
   ['cell-cut-at-1-mib', 'repeat('],
   ['error-skips-nothing', 'no_such_table; SELECT 2'],

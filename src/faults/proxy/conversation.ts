@@ -84,7 +84,7 @@ export class Conversation implements ProxiedConnection {
   }
 
   ask(sql: string): Promise<readonly WireMessage[]> {
-    return this.exchange([query(sql)])
+    return this.isSkipped ? Promise.resolve([]) : this.exchange([query(sql)])
   }
 
   wasCancelledIdle(): boolean {

@@ -6,6 +6,7 @@ import {
   AS_NESTED_TEXT,
   FINITE,
   GOES_ON,
+  NOT_READY,
   RAW_BYTES,
   UNQUOTED,
 } from '../../model/diagnoses.js'
@@ -87,8 +88,9 @@ export function differencePattern(
     case 'crash':
       if (isLivenessCheck(evidence.plan, mismatch.stepIndex)) return plain(ENDS_AFTER_ANSWER)
       return { ...otherAnswer(evidence, mismatch), ...whyLost(evidence, mismatch) }
-    case 'outcome':
     case 'hang':
+      return notReady(evidence, mismatch) ?? otherAnswer(evidence, mismatch)
+    case 'outcome':
     case 'order':
       return otherAnswer(evidence, mismatch)
   }
@@ -96,6 +98,14 @@ export function differencePattern(
 
 function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
+}
+
+/** Where the silence comes after the last answer of a text. */
+function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | undefined {
+  const [before, last] = answersAt(evidence, mismatch).slice(-2)
+  if (!before?.[0] || !last || last[0]) return undefined
+  const how = `${answerKind(last[1])} where ${answerKind(before[0])} was right`
+  return { ...plain(how), fault: NOT_READY }
 }
 
 /** Why no session could be opened, or the error that the server sent before it closed the connection. */

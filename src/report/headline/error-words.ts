@@ -1,5 +1,5 @@
 import { LIVENESS_CHECK, OWN_SESSION } from '../../model/after-answer.js'
-import { LOST_SINCE } from '../../model/diagnoses.js'
+import { LOST_SINCE, NOT_READY } from '../../model/diagnoses.js'
 import { UNFINISHED } from '../../model/outcome.js'
 import type { Headlined } from './headline.js'
 import {
@@ -70,6 +70,12 @@ function afterOwnError(finding: Headlined): string | undefined {
 
 export function hangText(finding: Headlined): string {
   const { subject } = finding.mismatch
+  if (finding.sighting?.fault === NOT_READY) {
+    const after = isErrorDue(finding)
+      ? `an error${withDelivery(stepOf(finding))}`
+      : `the answer${atStatement(finding)}`
+    return `no ReadyForQuery follows ${after}, and the client waits for ever`
+  }
   const isFlushed = /messages=\w*H/.test(stepOf(finding)?.delivery ?? '')
   if (isFlushed && isErrorDue(finding))
     return `an error does not come to a client that waits for it after a Flush${withDelivery(stepOf(finding))}`

@@ -79,6 +79,8 @@ export class Answers {
   private flaw: WireViolation | undefined
   /** After an error only ReadyForQuery may come. */
   private hasFailed = false
+  /** Whether the description of a statement has begun with its parameters, as it must even if there are none. */
+  private hasParameters = false
   private bytes = 0
 
   constructor(
@@ -183,6 +185,7 @@ export class Answers {
   /** What is bound to them is not what the endpoint then reads, if it expects other types. */
   private describedParameters(oids: readonly number[], frame: BufferedMessage): undefined {
     const head = this.owed[0]
+    this.hasParameters = true
     if (head?.kind === 'describe-only') return
     if (head?.kind !== 'describe-first') throw this.notNow(frame)
     const kindOf = (oid = 0) => pgTypeOf(oid)?.kind ?? oid
@@ -204,6 +207,9 @@ export class Answers {
     const head = this.owed[0]
     const formats = head?.kind === 'describe' || head?.kind === 'describe-only' ? head.formats : ''
     const columns = announced?.map((one, at) => (isBinaryAt(formats, at) ? one : unasked(one)))
+    if (head?.kind.startsWith('describe-') && !this.hasParameters)
+      this.flawed(frame, 'comes without a ParameterDescription before it')
+    this.hasParameters = false
     if (head?.kind === 'describe-first') {
       this.known = columns
       this.owed.shift()

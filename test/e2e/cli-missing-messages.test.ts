@@ -1,0 +1,83 @@
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { type AddressInfo, connect, createServer } from 'node:net'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { FrameReader } from '../../src/wire/server/frame-reader.js'
+import { bytesOf } from '../../src/wire/server/messages.js'
+import { startServer } from '../unit/targets/lab-server.js'
+import { goldeneye, newPlace } from './cli.js'
+
+/** The URL of a server that leaves out a message where `lost` matches the one before it, a line break, and its type. */
+async function serverWithout(lost: RegExp): Promise<string> {
+  const { port } = await startServer()
+  const proxy = createServer((client) => {
+    const server = connect(port, '127.0.0.1')
+    const frames = new FrameReader()
+    const next = () => frames.nextMessage(1 << 28)
+    let before = ''
+    // The answer to a request for TLS is no message.
+    client.on('data', (bytes) =>
+      bytes.length === 8 && bytes[0] === 0 ? client.write('N') : server.write(bytes),
+    )
+    server.on('data', (bytes) => {
+      frames.push(bytes)
+      for (let frame = next(); frame; frame = next()) {
+        if (!lost.test(`${before}\n${frame.type}`)) client.write(bytesOf(frame))
+        before = frame.type + frame.body.toString('latin1', 0, 200)
+      }
+    })
+    client
+      .setNoDelay()
+      .on('close', () => server.destroy())
+      .on('error', () => {})
+    server
+      .setNoDelay()
+      .on('close', () => client.end())
+      .on('error', () => {})
+  }).listen(0, '127.0.0.1')
+  await once(proxy, 'listening')
+  onTestFinished(() => void proxy.close())
+  return `postgres://u@127.0.0.1:${(proxy.address() as AddressInfo).port}/lab`
+}
+
+async function replayed(text: string, lost: RegExp, ...flags: readonly string[]) {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.sql'), `-- goldeneye case 1\n-- @session a\n${text}\n`)
+  const subject = ['--subject', await serverWithout(lost)]
+  return goldeneye(place, ['replay', 'a.sql', ...subject, ...flags])
+}
+
+const FAULTS = [
+  {
+    text: "-- @delivery extended\nSELECT 'duck'::INTEGER;",
+    lost: /^E.*duck.*\nZ$/s,
+    headline: 'hang · no ReadyForQuery follows an error, and the client waits for ever',
+  },
+  {
+    text: 'CREATE TABLE t (i INTEGER);\nINSERT INTO t FROM range(77);',
+    lost: /^CINSERT 0 77.*\nZ$/s,
+    headline: 'hang · no ReadyForQuery follows the answer at INSERT INTO t',
+  },
+  {
+    text: '-- @delivery extended messages=PDHBE\nSELECT 1;',
+    lost: /\nt$/,
+    headline: 'RowDescription comes without a ParameterDescription before it',
+  },
+  {
+    text: '-- @batch\n;\n-- @end',
+    lost: /\nI$/,
+    headline: 'ReadyForQuery has no place here',
+  },
+]
+
+test.each(FAULTS)('$headline', { timeout: 900_000 }, async ({ text, lost, headline }) => {
+  const { code, stdout, stderr } = await replayed(text, lost, '--timeout', '5s')
+  expect(stdout, stderr).toContain(headline)
+  expect(code).toBe(1)
+})
+
+test('the same statements agree where no message is left out', { timeout: 900_000 }, async () => {
+  const { code, stdout } = await replayed(FAULTS.map(({ text }) => text).join('\n'), /^$/)
+  expect(code, stdout).toBe(0)
+})
