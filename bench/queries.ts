@@ -6,10 +6,10 @@ import type { Plan } from '../src/model/plan.js'
 import type { Statement } from '../src/model/statement.js'
 import { significantTokens } from '../src/sql/lexer.js'
 import { statementKind } from '../src/sql/statement-kind.js'
-import { notCalledBecause } from '../workloads/queries/functions/notes.js'
 import { queries } from '../workloads/queries/queries.js'
 import { benchmark, count } from './parts/arguments.js'
 import { percent } from './parts/figures.js'
+import { notCalledBecause } from './parts/not-called.js'
 
 const { statements: statementsMax, selects: selectsMax } = benchmark(
   'queries',

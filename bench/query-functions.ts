@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
-import { AGGREGATING, notCalledBecause } from '../workloads/queries/functions/notes.js'
+import { AGGREGATING } from '../workloads/queries/functions/notes.js'
 import {
   AGGREGATE_FORMS,
   SCALAR_FORMS,
@@ -9,6 +9,7 @@ import {
 } from '../workloads/queries/functions/table.js'
 import { HOLE, templateOf } from '../workloads/queries/functions/template.js'
 import { CONSTANTS, literalOf, QUERY_TYPES } from '../workloads/queries/functions/types.js'
+import { notCalledBecause } from './parts/not-called.js'
 
 /**
  * Brings the table of functions up to date, from which the workload `queries` builds its expressions. A function that is in

@@ -1,9 +1,9 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { notCalledBecause } from '../../../bench/parts/not-called.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import { calling, drawExpression, safely, scopeOf } from '../../../workloads/queries/expressions.js'
 import { vocabulary } from '../../../workloads/queries/functions/forms.js'
-import { notCalledBecause } from '../../../workloads/queries/functions/notes.js'
 import { literalOf, QUERY_TYPES } from '../../../workloads/queries/functions/types.js'
 
 const types = [...QUERY_TYPES.values()]

@@ -1,0 +1,47 @@
+import type { ClientSpec, Plan, SessionSpec, WorkloadContext } from '../../src/building-blocks.js'
+import { HOME, inHome, LEAVE, numbers } from '../attach-storm/at-once/at-once.js'
+import { stormClock } from '../attach-storm/at-once/clock.js'
+
+const SESSIONS = 8
+/** How many writes each session makes where the user asks for a number of sessions. */
+const WRITES_AT_ONCE = 1_000
+const WATCHERS = 2
+export const READERS = 3
+
+/** How many sessions write, and how many writes they make together. `each` is for a run in which the user names neither. */
+export function sizeOfBurst({ clients }: WorkloadContext, each: number) {
+  const sessions = clients?.sessions ?? clients?.writers ?? SESSIONS
+  const most = sessions * (clients?.sessions === undefined ? each : WRITES_AT_ONCE)
+  // Where the user says how many writes there are, all of them are made, however long that takes.
+  return { sessions, total: clients?.commits ?? most, hasClock: clients?.commits === undefined }
+}
+
+type Program = Pick<ClientSpec, 'program' | 'args'>
+
+interface Burst extends ReturnType<typeof sizeOfBurst> {
+  readonly creation: readonly string[]
+  readonly writer: (number: number, writes: number) => Program
+  readonly watcher: (number: number) => Program
+  readonly reader: (number: number) => Program
+  /** Whether each reader is on a node of its own. Else the first is on the leader and the others elsewhere, as the watchers are. */
+  readonly readsEachNode?: boolean
+}
+
+/** Sessions write at once, watchers read meanwhile, and readers afterwards. */
+export function planOfBurst({ sessions: count, total, ...burst }: Burst): Plan {
+  const steps = burst.creation.map(inHome)
+  const sessions = [HOME]
+  const clients: ClientSpec[] = []
+  const add = (name: string, node: SessionSpec['node'], runs: Program, later = 0) => {
+    sessions.push({ name, node })
+    clients.push({ session: name, ...runs, at: steps.length + 1 + later })
+  }
+  const byRole = (number: number) => (number === 1 ? 'leader' : 'reader')
+  const share = (number: number) => Math.floor(total / count) + (number <= total % count ? 1 : 0)
+  if (burst.hasClock) add('clock', 'any', { program: stormClock.name, args: { sessions: count } })
+  for (const n of numbers(count)) add(`s${n}`, 'any', burst.writer(n, share(n)))
+  for (const n of numbers(WATCHERS)) add(`v${n}`, byRole(n), burst.watcher(n))
+  for (const n of numbers(READERS))
+    add(`r${n}`, burst.readsEachNode ? clients.length % READERS : byRole(n), burst.reader(n), 1)
+  return { sessions, steps: [...steps, LEAVE, LEAVE], clients, features: [] }
+}
