@@ -18,20 +18,22 @@ type Content =
   | { readonly kind: 'copy-out' | 'copy-in'; readonly isBinary: boolean; readonly columns: number }
   | { readonly kind: Bare }
 
-/** Messages whose content is not needed here. */
-type Bare =
-  | 'data-row'
-  | 'copy-data'
-  | 'copy-done'
-  | 'parse-complete'
-  | 'bind-complete'
-  | 'close-complete'
-  | 'no-data'
-  | 'portal-suspended'
-  | 'empty-query'
-  | 'parameter-status'
-  | 'notification'
-  | 'start-up'
+/** Messages whose content is not needed here, by their type. */
+const BARE = {
+  D: 'data-row',
+  d: 'copy-data',
+  c: 'copy-done',
+  1: 'parse-complete',
+  2: 'bind-complete',
+  3: 'close-complete',
+  n: 'no-data',
+  s: 'portal-suspended',
+  I: 'empty-query',
+  S: 'parameter-status',
+  A: 'notification',
+} as const
+
+type Bare = (typeof BARE)[keyof typeof BARE]
 
 /** A message from the server. `hasBrokenText`: a text in it is not UTF-8; invalid bytes were replaced. */
 export type BackendMessage = Content & { readonly hasBrokenText: boolean }
@@ -68,44 +70,16 @@ function readContent(type: string, reader: MessageReader): Content {
 }
 
 function readBare(type: string, reader: MessageReader): Bare {
-  switch (type) {
-    case 'D':
-      return 'data-row'
-    case 'd':
-      return 'copy-data'
-    case 'c':
-      return 'copy-done'
-    case '1':
-      return 'parse-complete'
-    case '2':
-      return 'bind-complete'
-    case '3':
-      return 'close-complete'
-    case 'n':
-      return 'no-data'
-    case 's':
-      return 'portal-suspended'
-    case 'I':
-      return 'empty-query'
-    case 'S':
-      return skipTexts(reader, 'parameter-status')
-    case 'A':
-      reader.int32()
-      return skipTexts(reader, 'notification')
-    default:
-      throw reader.violation('belongs to the start of a connection or to replication')
-  }
+  if (!(type in BARE))
+    throw reader.violation('belongs to the start of a connection or to replication')
+  if (type === 'A') reader.int32()
+  if (type === 'A' || type === 'S') for (const _ of ['name', 'value']) reader.text()
+  return BARE[type as keyof typeof BARE]
 }
 
 function readOids(reader: MessageReader): readonly number[] {
   const count = reader.int16() & 0xffff // The count is unsigned (up to 65535), as in Bind.
   return Array.from({ length: count }, () => reader.uint32())
-}
-
-function skipTexts(reader: MessageReader, kind: Bare): Bare {
-  reader.text()
-  reader.text()
-  return kind
 }
 
 function readColumns(reader: MessageReader): readonly Column[] {
@@ -162,9 +136,9 @@ function readCopy(reader: MessageReader): { isBinary: boolean; columns: number }
 const COUNTS = /(?: \d+)+$/
 const CHANGING = /^(?:INSERT \d+|UPDATE|DELETE|MERGE|COPY) (\d+)$/
 
-/** The command tag without its counts: `INSERT` for `INSERT 0 3`. */
+/** The command tag without its counts: `INSERT` for `INSERT 0 3`. libpq reads no count from `INSERT 3`, which is another tag. */
 export function verbOfTag(tag: string): string {
-  return tag.replace(COUNTS, '')
+  return /^INSERT \d+$/.test(tag) ? 'an INSERT without its OID' : tag.replace(COUNTS, '')
 }
 
 /** The last number of a command tag, undefined where it has none. */

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { compareOutcomes } from '../../../src/judge/compare-outcomes.js'
 import { sameTag } from '../../../src/judge/tags.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { verbOfTag } from '../../../src/wire/client/backend-message.js'
 
 test.each<[string | undefined, string | undefined, boolean]>([
   ['INSERT', 'INSERT', true],
@@ -34,4 +35,9 @@ test('a tag that differs is a mismatch of its own, after the counts', () => {
   expect(kindOf(done('INSERT', 1), done('INSERT', 1))).toBe('same')
   expect(kindOf(done('INSERT', 1), done('UPDATE', 1))).toBe('tag')
   expect(kindOf(done('INSERT', 1), done('UPDATE', 2))).toBe('affected-rows')
+})
+
+test('the tag of an INSERT needs its OID, because libpq reads no count without it', () => {
+  expect(sameTag('INSERT', verbOfTag('INSERT 0 3'))).toBe(true)
+  expect(sameTag('INSERT', verbOfTag('INSERT 3'))).toBe(false)
 })
