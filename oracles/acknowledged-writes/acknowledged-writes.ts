@@ -30,50 +30,34 @@ export const acknowledgedWrites = defineOracle({
   judge: ({ concurrent }, profile) => {
     const events = concurrent?.clients.flat() ?? []
     const writes = writesIn(events)
-    const reads = new Reads(askedIn(events))
-    const whole = wholeReads(askedIn(events))
-    const because = whyNothingIsProved(writes, reads)
-    if (because !== undefined) return { kind: 'inconclusive', because, ignored: [] }
+    const asked = askedIn(events).filter(({ outcomes }) => outcomes.at(-1)?.kind === 'rows')
+    const reads = (what: string) => asked.filter(({ about }) => about === what)
+    if (!writes.some(({ end }) => end === 'done'))
+      return unproved('the endpoint has acknowledged no write')
+    if (reads('all rows').length === 0) return unproved('nobody could read the rows afterwards')
+    const [whole, right] = [wholeReads(asked), rightRows(writes)]
     // What is there at the end says most about the cause, so it comes first.
     const found =
-      wrongContents(writes, whole) ??
-      wrongTotal(writes, reads.about('all counters')) ??
+      firstOf(whole, (read) => wrongRow(read, right)) ??
+      wrongTotal(writes, reads('all counters')) ??
       firstOf(writes, wrongAnswer) ??
       wrongOrder(writes) ??
-      firstOf(reads.about('own rows'), wrongOwnRows) ??
-      wrongRead(reads.about('sums by session'), writes, rulesOf(concurrent, profile))
+      firstOf(reads('own rows'), wrongOwnRows) ??
+      wrongRead(reads('sums by session'), writes, rulesOf(concurrent, profile))
     const isOld =
       found?.mismatch === 'stale-read' && concurrent && mayLeaderBeOld(concurrent, profile)
     if (found && !isOld) return verdictOf([found], withoutAnswer(writes))
-    if (whole.length === 0) return { kind: 'inconclusive', because: CUT, ignored: [] }
+    if (whole.length === 0) return unproved('the endpoint sends fewer rows than it counts')
     return verdictOf([], withoutAnswer(writes))
   },
 })
 
-const CUT = 'nobody could read the rows afterwards: the endpoint sends fewer than it counts'
+function unproved(because: string) {
+  return { kind: 'inconclusive', because, ignored: [] } as const
+}
 
 function hasWrites(events: readonly ClientEvent[]): boolean {
   return events.some((event) => event.kind === 'note' && event.note.kind === 'writes')
-}
-
-class Reads {
-  constructor(private readonly all: readonly AskedStatement[]) {}
-
-  about(what: string): readonly AskedStatement[] {
-    return this.all.filter(
-      ({ about, outcomes }) => about === what && outcomes.at(-1)?.kind === 'rows',
-    )
-  }
-}
-
-function whyNothingIsProved(writes: readonly AnsweredWrite[], reads: Reads): string | undefined {
-  if (!writes.some(({ end }) => end === 'done')) return 'the endpoint has acknowledged no write'
-  return reads.about('all rows').length === 0 ? 'nobody could read the rows afterwards' : undefined
-}
-
-function wrongContents(writes: readonly AnsweredWrite[], reads: readonly AskedStatement[]) {
-  const right = rightRows(writes)
-  return firstOf(reads, (read) => wrongRow(read, right))
 }
 
 function wrongOwnRows({ session, row = [], outcomes }: AskedStatement): Mismatch | undefined {

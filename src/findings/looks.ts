@@ -94,9 +94,13 @@ export function silenceOf({ kind, oracle }: DifferenceKey): Look {
 export function skippedOf(plan: Plan, key: DifferenceKey): readonly Look[] {
   const { delivery, wire } = statementsOf(plan).at(-1) ?? {}
   if (delivery !== 'pipeline' || !key.shows.endsWith('has no place here')) return []
-  const hang = { ...key, kind: 'hang', fault: NOT_READY } as const
-  const shows = key.fault === GOES_ON ? ' where error ' : ''
-  return [silenceOf(hang), wire?.sync === 'each' && mannerOf({ ...hang, shows })]
+  const isAtSync = wire?.sync === 'each' && `manner: ${notReady(key.fault === GOES_ON)}`
+  return [silenceOf({ ...key, kind: 'hang' }), isAtSync]
+}
+
+/** The path of an error has code of its own. */
+function notReady(isAfterError: boolean): string {
+  return `${NOT_READY} after ${isAfterError ? 'an error' : 'an answer'}`
 }
 
 /** A fault in the data or in a query shows as lost rows, as wrong values, or in what OF_ROWS names. */
@@ -271,9 +275,7 @@ const MANNERS: Readonly<Partial<Record<MismatchKind, (key: DifferenceKey) => Loo
       .replace(DESCRIBED_AS_BINARY, 'described as binary'),
   // A node that lets nobody in fails any statement.
   crash: ({ fault }) => fault?.startsWith(NO_SESSION) && fault,
-  // The path of an error has code of its own.
-  hang: ({ fault, shows }) =>
-    fault && `${fault}${/ where error /.test(shows) ? ' after an error' : ''}`,
+  hang: ({ fault, shows }) => fault === NOT_READY && notReady(shows.includes(' where error ')),
   // In a text of several statements, `shows` may be of another one than that with the error.
   'error-class': ({ fault }) => fault,
   type: ({ fault }) => fault,

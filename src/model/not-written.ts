@@ -1,26 +1,18 @@
 import { UsageError } from './errors.js'
 
+const REASONS: Readonly<Record<string, string>> = {
+  EEXIST: 'something with this name is already there',
+  ENOENT: 'no folder can be made there',
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
+  ENOTDIR: 'a part of the path is a file',
+  EROFS: 'the file system is read-only',
+}
+
 /** Why a file or a folder could not be written, in a few words. */
 export function whyNotWritten(error: unknown): string {
-  const code = (error as NodeJS.ErrnoException).code
-  switch (code) {
-    case 'EEXIST':
-      return 'something with this name is already there'
-    case 'ENOENT':
-      return 'no folder can be made there'
-    case 'EACCES':
-    case 'EPERM':
-      return 'permission denied'
-    case 'ENOTDIR':
-      return 'a part of the path is a file'
-    case 'EROFS':
-      return 'the file system is read-only'
-    case 'ENOSPC':
-    case 'EDQUOT':
-      return 'the disk is full'
-    default:
-      return code ?? String(error)
-  }
+  const { code } = error as NodeJS.ErrnoException
+  return isNoRoom(error) ? 'the disk is full' : (REASONS[code ?? ''] ?? code ?? String(error))
 }
 
 /** Writes a file or a folder. Throws UsageError with `next`, what the user can do, where the system refuses it. */
