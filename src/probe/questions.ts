@@ -74,14 +74,14 @@ const WAYS: readonly Statement[] = [
   statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
   statement('SELECT 1; SELECT 2; SELECT 3', { delivery: 'pipeline' }),
   statement('SELECT 1; SELECT * FROM no_such_table; SELECT 2', { delivery: 'pipeline' }),
-  // A server that sends errors only at the Sync hangs at any statement that it refuses by mistake.
-  statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
-  statement('SELECT 4'),
   // Many drivers have a statement described before they bind it.
   statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
   // Drivers and pools send an empty query to see whether a connection is alive.
   statement(';'),
   statement(';', { delivery: 'extended' }),
+  // A server that sends errors only at the Sync hangs at any statement that it refuses by mistake.
+  statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
+  statement('SELECT 4'),
 ]
 
 /** In a plan of their own, so that no other difference hides that they all have one SQLSTATE. */
