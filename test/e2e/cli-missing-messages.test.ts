@@ -6,24 +6,28 @@ import { expect, onTestFinished, test } from 'vitest'
 import { FrameReader } from '../../src/wire/server/frame-reader.js'
 import { bytesOf } from '../../src/wire/server/messages.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { goldeneye, newPlace } from './cli.js'
+import { eventsOf, goldeneye, newPlace } from './cli.js'
+import { unrulyServer } from './unruly-server.js'
 
-/** The URL of a server that leaves out a message where `lost` matches the one before it, a line break, and its type. */
-async function serverWithout(lost: RegExp): Promise<string> {
+/** The URL of a server that leaves out a message where `lost` matches the one before it, a line break, and its type. With `after`, only in the answer to such a request. */
+async function serverWithout(lost: RegExp, after = /^/): Promise<string> {
   const { port } = await startServer()
   const proxy = createServer((client) => {
     const server = connect(port, '127.0.0.1')
     const frames = new FrameReader()
     const next = () => frames.nextMessage(1 << 28)
     let before = ''
+    let isMeant = false
     // The answer to a request for TLS is no message.
-    client.on('data', (bytes) =>
-      bytes.length === 8 && bytes[0] === 0 ? client.write('N') : server.write(bytes),
-    )
+    client.on('data', (bytes) => {
+      isMeant = after.test(bytes.toString('latin1'))
+      if (bytes.length === 8 && bytes[0] === 0) client.write('N')
+      else server.write(bytes)
+    })
     server.on('data', (bytes) => {
       frames.push(bytes)
       for (let frame = next(); frame; frame = next()) {
-        if (!lost.test(`${before}\n${frame.type}`)) client.write(bytesOf(frame))
+        if (!isMeant || !lost.test(`${before}\n${frame.type}`)) client.write(bytesOf(frame))
         before = frame.type + frame.body.toString('latin1', 0, 200)
       }
     })
@@ -80,4 +84,21 @@ test.each(FAULTS)('$headline', { timeout: 900_000 }, async ({ text, lost, headli
 test('the same statements agree where no message is left out', { timeout: 900_000 }, async () => {
   const { code, stdout } = await replayed(FAULTS.map(({ text }) => text).join('\n'), /^$/)
   expect(code, stdout).toBe(0)
+})
+
+test('an accepted lack of ReadyForQuery does not accept a lack of any answer', {
+  timeout: 900_000,
+}, async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.sql'), 'SELECT 77;\n')
+  const replay = (url: string) =>
+    goldeneye(place, ['replay', 'a.sql', '--subject', url, '--timeout', '5s'])
+  await replay(await serverWithout(/^CSELECT 1.*\nZ$/s, /SELECT 77/))
+  const id = String(eventsOf(place).find(({ type }) => type === 'finding-closed')?.id)
+  const why = ['--issue', 'https://example.com/1', '--reason', 'it is not ready']
+  expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
+  const silent = await unrulyServer({ does: 'does not answer', at: /SELECT 77/ })
+  const { code, stdout } = await replay(silent.url)
+  expect(stdout).toContain('hang · no answer comes at SELECT 77')
+  expect(code).toBe(1)
 })

@@ -104,8 +104,7 @@ function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern 
 function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | undefined {
   const [before, last] = answersAt(evidence, mismatch).slice(-2)
   if (!before?.[0] || !last || last[0]) return undefined
-  const how = `${answerKind(last[1])} where ${answerKind(before[0])} was right`
-  return { ...plain(how), fault: NOT_READY }
+  return { ...plain(`${NOT_READY} where ${answerKind(before[0])} was right`), fault: NOT_READY }
 }
 
 /** Why no session could be opened, or the error that the server sent before it closed the connection. */
