@@ -26,6 +26,7 @@ export function questionPlans(
   if (!has('duckdb-types')) return []
   const reads = [
     planOfStatements(ERRORS),
+    planOfStatements([DESCRIBED]),
     ...together(typeQuestions()),
     ...together(asked(CLAUSES).map(({ sql }) => statement(sql))),
   ]
@@ -74,8 +75,6 @@ const WAYS: readonly Statement[] = [
   statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
   statement('SELECT 1; SELECT 2; SELECT 3', { delivery: 'pipeline' }),
   statement('SELECT 1; SELECT * FROM no_such_table; SELECT 2', { delivery: 'pipeline' }),
-  // Many drivers have a statement described before they bind it.
-  statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
   // Drivers and pools send an empty query to see whether a connection is alive.
   statement(';'),
   statement(';', { delivery: 'extended' }),
@@ -83,6 +82,9 @@ const WAYS: readonly Statement[] = [
   statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
   statement('SELECT 4'),
 ]
+
+/** As asyncpg sends it. Nothing follows it, because a server that refuses the Flush may send the rest of its answer later. */
+const DESCRIBED = statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } })
 
 /** In a plan of their own, so that no other difference hides that they all have one SQLSTATE. */
 const ERRORS: readonly Statement[] = [
