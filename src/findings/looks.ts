@@ -98,7 +98,7 @@ export function skippedOf(plan: Plan, key: DifferenceKey): readonly Look[] {
   return [silenceOf({ ...key, kind: 'hang' }), isAtSync]
 }
 
-/** The path of an error has code of its own. */
+/** A server answers errors with other code than results, so a ReadyForQuery that is missing after each may have two causes. */
 function notReady(isAfterError: boolean): string {
   return `${NOT_READY} after ${isAfterError ? 'an error' : 'an answer'}`
 }

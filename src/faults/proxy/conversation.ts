@@ -83,6 +83,7 @@ export class Conversation implements ProxiedConnection {
     })
   }
 
+  /** Between an error and its Sync the server would ignore the query, so it is not sent. */
   ask(sql: string): Promise<readonly WireMessage[]> {
     return this.isSkipped ? Promise.resolve([]) : this.exchange([query(sql)])
   }

@@ -100,7 +100,7 @@ function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern 
   return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
 }
 
-/** Where the silence comes after the last answer of a text. */
+/** The pattern of a hang where every statement of the text was answered, and only ReadyForQuery is missing. */
 function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | undefined {
   const [before, last] = answersAt(evidence, mismatch).slice(-2)
   if (!before?.[0] || !last || last[0]) return undefined

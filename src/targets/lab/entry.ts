@@ -24,7 +24,7 @@ export interface Execute {
 /** A Parse in a transaction. DuckDB takes its snapshot of a database when it first binds a statement to it, so every node must do so at the same place. */
 export interface Describe extends Pick<Execute, 'session' | 'login' | 'sql'> {
   readonly kind: 'describe'
-  /** Of the parameters; empty where the client has declared none. */
+  /** The declared type of each parameter, or an empty text where it has none. */
   readonly types: readonly string[]
 }
 
