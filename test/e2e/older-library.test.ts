@@ -55,5 +55,5 @@ test('a DuckDB without newer functions describes and binds all the same', {
     affected: 1,
   })
   expect(await send('FROM t')).toMatchObject({ rows: [params.map(({ text }) => text)] })
-  expect(target.lostCount).toBe(0)
+  expect(target.incidents.length).toBe(0)
 })

@@ -160,10 +160,6 @@ export class DuckDBTarget implements Target {
     return this.lost
   }
 
-  get lostCount(): number {
-    return this.lost.length
-  }
-
   /** The process that holds the instance now, for callers that want to make it fail. */
   get processId(): number | undefined {
     return this.child.pid

@@ -254,14 +254,14 @@ describe('a process that dies', () => {
   test('is an outcome for its sessions, and is replaced', async () => {
     const { scope, session } = await freshScope()
     const other = await target.open('any', scope)
-    const lostBefore = target.lostCount
+    const lostBefore = target.incidents.length
     const { outcomes, status } = await send(session, DEADLY)
     expect(outcomes).toMatchObject([{ kind: 'unknown', reason: 'crash' }])
     expect(outcomes[0]).toHaveProperty('detail', expect.stringContaining('SIGSEGV'))
     expect(status).toBeUndefined()
     expect((await send(other, 'SELECT 1')).outcomes.map(shape)).toEqual(['crash'])
     expect(await target.state(scope)).toMatchObject([{ kind: 'unavailable' }])
-    expect(target.lostCount).toBe(lostBefore + 1)
+    expect(target.incidents.length).toBe(lostBefore + 1)
     const log = readFileSync(join(directory, 'reference.last.sql'), 'utf8')
     expect(log.trimEnd().split('\n').at(-1)).toBe(`${DEADLY};`)
     const next = await freshScope()
