@@ -339,9 +339,11 @@ function deliveryOf(plan: Plan): string | undefined {
     ?.delivery.replace(/prepared|pipeline/, 'extended')
 }
 
+/** Not for an INTEGER, which a reduction leaves where the value does not matter. */
 export function isUnsent(plan: Plan, key: DifferenceKey): boolean {
   const isSilent = isUnanswered({ mismatch: key.kind }) || key.kind === 'row-count'
-  return selectsValue(plan, key) && (isSilent || OWN_ERROR.test(key.shows))
+  const isLost = isSilent || OWN_ERROR.test(key.shows)
+  return isLost && selectsValue(plan, key) && key.types.join() !== 'INTEGER'
 }
 
 const OWN_ERROR = /^error (?:other|internal|not-implemented) where rows was right$/

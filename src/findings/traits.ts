@@ -28,10 +28,12 @@ export function traitsOf(finding: FoundCase, key: DifferenceKey) {
   const write = writeOf(finding)
   const isOnlyCount = key.kind === 'affected-rows' && !finding.write && !isFleeting(finding)
   const family = isOnlyCount ? `family: ${key.kind}` : familyOf(key)
+  // Errors are joined by their messages: the same features may lead to many of them.
+  const isError = family === 'family: outcome' && key.change?.startsWith('an error: ')
   return {
     ...{ finding, key, features, needs, type, write },
     // Where the statement does not matter, what it has in common with an earlier one does not either.
-    family: (!isOfAnyStatement(key) || isFleeting(finding)) && family,
+    family: (!(isOfAnyStatement(key) || isError) || isFleeting(finding)) && family,
     refusals: key.kind === 'outcome' ? refusalsOf(plan, needs) : [],
     // A server has separate code for each delivery of a type, so each may have its own fault.
     sent: type && isOfType(plan, key, needs) && `${type} ${[...deliveriesIn(needs)]}`,

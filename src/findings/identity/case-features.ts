@@ -10,8 +10,6 @@ import { splitStatements } from '../../sql/split.js'
 import { rowText } from '../../targets/row-text.js'
 import { usesOf } from './uses.js'
 
-const SEVERAL = 'several statements in one text'
-
 /** Whether the server has to split the text. In a pipeline the client does. */
 export function isSeveralInOne({ sql, delivery }: Statement): boolean {
   return delivery !== 'pipeline' && splitStatements(sql).length > 1
@@ -45,14 +43,17 @@ export function featuresOfCase(
     const words = printDelivery(one)?.replace(/^(?:prepared|pipeline)/, 'extended $&')
     return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
   })
-  const hasSeveral = statementsOf(plan).some(isSeveralInOne)
+  const counts = statementsOf(plan).flatMap((one) => {
+    if (isSeveralInOne(one)) return 'several statements in one text'
+    return splitStatements(one.sql).length === 0 ? 'an empty statement' : []
+  })
   // A clause is the same in a query and in the SELECT of an INSERT; a type in a cast, a parameter and a column.
   const named = all
     .filter((one) => !USUAL.test(one))
     .map((one) =>
       one.replace(/^clause:.* /, '').replace(/^(?:cast|column|parameter|result):/, 'type:'),
     )
-  return new Set([...named, ...deliveries, ...(hasSeveral ? [SEVERAL] : [])])
+  return new Set([...named, ...deliveries, ...counts])
 }
 
 /** Those of the query that reads the rows of an end state. */

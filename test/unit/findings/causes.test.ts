@@ -222,6 +222,39 @@ test('an error without a name in it is one cause, in place of rows and of anothe
   expect(causesOf(undue, other('it is aborted'), other('it is full'))).toEqual([0, 0, 2])
 })
 
+test('errors with other messages are other causes, although they need the same way of sending or the same operator', () => {
+  const failed = (text: string, message: string) =>
+    [text, { kind: 'outcome', change: `an error: ${message}` }] as const
+  const prepared = (sql: string) => `-- @delivery prepared\n${sql};`
+  expect(
+    causesOf(
+      failed(prepared('SELECT 0 FROM range(0)'), 'no table functions'),
+      failed(prepared("SELECT 'a' FROM range(0)"), 'cannot bind ...'),
+      failed(prepared("SELECT 'b', 0 FROM range(0)"), 'cannot bind ...'),
+      failed('SELECT 0 % 1;', 'no modulo'),
+      failed('SELECT abs(0) % 1;', 'no abs'),
+    ),
+  ).toEqual([0, 1, 1, 3, 4])
+})
+
+test('a fault at an empty statement says nothing of other statements that are sent in the same way', () => {
+  const extended = (sql: string) =>
+    [`-- @delivery extended\n-- @batch\n${sql}\n-- @end\n`, { kind: 'hang' }] as const
+  expect(causesOf(extended(';'), extended('CHECKPOINT'), extended(';;'))).toEqual([0, 1, 0])
+})
+
+test('a way of sending that fails for an INTEGER does not explain a type that cannot be sent', () => {
+  const refused = (way: string, value: string, type: string) =>
+    [
+      `-- @delivery extended ${way}\nSELECT ${value};`,
+      { kind: 'outcome', shows: 'error internal where rows was right', types: [type] },
+    ] as const
+  const unsent = (type: string) => refused('results=binary', `'0'::${type}`, type)
+  expect(
+    causesOf(refused('messages=PDHBE', '0', 'INTEGER'), unsent('BIT'), unsent('UHUGEINT')),
+  ).toEqual([0, 1, 1])
+})
+
 test('a failed transaction that is answered as committed is one cause in the words of any oracle', () => {
   const tag = (shows: string) => ['SELECT 0 + 1;', { kind: 'tag', shows, uses: ['+'] }] as const
   const all = [
