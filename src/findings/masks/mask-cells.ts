@@ -1,4 +1,4 @@
-import { comparableRows } from '../../judge/rows/cells.js'
+import { type ComparableRows, comparableRows } from '../../judge/rows/cells.js'
 import { isUndescribed } from '../../judge/rows/compare-rows.js'
 import { mostAlike, PARTNERS_MAX } from '../../judge/rows/differing-cells.js'
 import { diffRows, isSameRow } from '../../judge/rows/row-diff.js'
@@ -22,7 +22,7 @@ export function maskCells(
   const both = comparableRows(reference, inSentFormats(subject, reference), types)
   const isKnown = (ours: Row, theirs: Row, at: number) =>
     mannerAt(ours, theirs, columns[at], at) === shows
-  const mended = mendedRows(both, isKnown)
+  const mended = mendedRows(both, { isKnown, columns })
   const rows = both.subject.map((row) => mended.get(row) ?? row)
   return [
     { ...reference, rows: both.reference },
@@ -39,13 +39,13 @@ function nameKept(column: Column, told: Column | undefined): Column {
   return told && !isUndescribed(told) ? { ...column, name: told.name } : column
 }
 
-type IsKnown = (ours: Row, theirs: Row, at: number) => boolean
+interface Known {
+  readonly isKnown: (ours: Row, theirs: Row, at: number) => boolean
+  readonly columns: readonly Column[]
+}
 
 /** For rows of the subject that differ: the row with its known differences replaced. */
-function mendedRows(
-  both: { readonly reference: readonly Row[]; readonly subject: readonly Row[] },
-  isKnown: IsKnown,
-): ReadonlyMap<Row, Row> {
+function mendedRows(both: ComparableRows, known: Known): ReadonlyMap<Row, Row> {
   // Of equal rows, one that is right in its place must stay. Otherwise the masked rows come in a wrong order.
   const isWrong = (_: Row, at: number) => !isSameRow(both.reference[at] ?? [], both.subject[at])
   const diff = diffRows(both.reference.filter(isWrong), both.subject.filter(isWrong), false)
@@ -53,12 +53,12 @@ function mendedRows(
   const left = new Set(diff.onlySubject)
   const mended = new Map<Row, Row>()
   for (const [index, ours] of diff.onlyReference.entries()) {
-    const partner = partnerOf(ours, diff.onlySubject[index], { left, isKnown })
+    const partner = partnerOf(ours, diff.onlySubject[index], { ...known, left })
     if (!partner) continue
     left.delete(partner)
     mended.set(
       partner,
-      partner.map((cell, at) => (isKnown(ours, partner, at) ? (ours[at] ?? null) : cell)),
+      partner.map((cell, at) => (known.isKnown(ours, partner, at) ? (ours[at] ?? null) : cell)),
     )
   }
   return mended
@@ -71,14 +71,14 @@ function mendedRows(
 function partnerOf(
   ours: Row,
   beside: Row | undefined,
-  { left, isKnown }: { readonly left: ReadonlySet<Row>; readonly isKnown: IsKnown },
+  { left, isKnown, columns }: Known & { readonly left: ReadonlySet<Row> },
 ): Row | undefined {
   const isAllKnown = (theirs: Row) =>
     ours.every((cell, at) => cell === (theirs[at] ?? null) || isKnown(ours, theirs, at))
   const free = beside && left.has(beside) ? beside : undefined
   if (free && isAllKnown(free)) return free
   const others = [...left].slice(0, PARTNERS_MAX)
-  return others.find(isAllKnown) ?? mostAlike(ours, free ? [free, ...others] : others)
+  return others.find(isAllKnown) ?? mostAlike(ours, free ? [free, ...others] : others, columns)
 }
 
 function mannerAt(ours: Row, theirs: Row, column: Column | undefined, at: number): string {

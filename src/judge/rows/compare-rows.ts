@@ -198,7 +198,7 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
   if (left.length !== right.length) {
     return difference('row-count', counts(left.length, right.length), sides)
   }
-  return difference('value', describeChange(columns, firstPair(diff), tolerant), sides)
+  return difference('value', describeChange(columns, firstPair(diff, columns), tolerant), sides)
 }
 
 function counts(reference: number, subject: number): string {

@@ -1,6 +1,7 @@
-import type { Outcome, Row, Rows } from '../../model/outcome.js'
+import type { Cell, Column, Outcome, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
-import { isMarked } from '../../values/postgres/column-reader.js'
+import { parseDuckType } from '../../types/duck-type.js'
+import { isMarked, misreadValue } from '../../values/postgres/column-reader.js'
 import { comparableRows } from './cells.js'
 import { diffRows, type RowDiff } from './row-diff.js'
 import { inSentFormats } from './sent-formats.js'
@@ -25,28 +26,27 @@ function firstCells(reference: Rows, subject: Rows, types: Profile['types']) {
   const both = comparableRows(reference, subject, types)
   const diff = diffRows(both.reference, both.subject, false)
   if (diff.kind !== 'content') return []
-  const [row, partner] = firstPair(diff)
+  const [row, partner] = firstPair(diff, reference.columns)
   return row.length > 0 && partner.length > 0 ? cellsOf(reference, row, partner) : []
 }
 
 /** The first row that only the reference has, and the subject's most similar one. A missing row is empty. */
-export function firstPair({
-  onlyReference: [row = []],
-  onlySubject,
-}: RowDiff & { readonly kind: 'content' }): readonly [Row, Row] {
-  return [row, mostAlike(row, onlySubject.slice(0, PARTNERS_MAX)) ?? []]
+export function firstPair(
+  { onlyReference: [row = []], onlySubject }: RowDiff & { readonly kind: 'content' },
+  columns: readonly Column[],
+): readonly [Row, Row] {
+  return [row, mostAlike(row, onlySubject.slice(0, PARTNERS_MAX), columns) ?? []]
 }
 
 /** A cell that could not be read may stand for any value, so it counts more than one with another value. */
-export function mostAlike(row: Row, others: readonly Row[]): Row | undefined {
-  const likeness = (other: Row) =>
-    other.reduce((sum, cell, at) => sum + (cell === row[at] ? 2 : Number(isMarked(cell))), 0)
-  let best: { readonly other: Row; readonly count: number } | undefined
-  for (const other of others) {
-    const count = likeness(other)
-    if (!best || count > best.count) best = { other, count }
+export function mostAlike(row: Row, others: readonly Row[], columns: readonly Column[]) {
+  const types = columns.map(({ type }) => type.kind === 'duckdb' && parseDuckType(type.name))
+  const likeness = (cell: Cell, at: number) => {
+    const meant = cell && types[at] ? (misreadValue(cell, types[at]) ?? cell) : cell
+    return cell === row[at] || meant === row[at] ? 2 : Number(isMarked(cell))
   }
-  return best?.other
+  const counts = others.map((other) => other.reduce((sum, cell, at) => sum + likeness(cell, at), 0))
+  return others[counts.indexOf(Math.max(...counts))]
 }
 
 function cellsOf({ columns }: Rows, row: Row, partner: Row) {

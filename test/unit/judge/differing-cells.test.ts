@@ -14,3 +14,17 @@ test('beside a wrong value, a number that came in binary for text is not taken f
   const cells = differingCells(rows(ours, ['7', '']), rows(theirs, ['\0\0\0\x07', null]), new Map())
   expect(cells.map(({ column }) => column.name)).toEqual(['c1'])
 })
+
+test('in rows that come in another order, a text that clients misread is paired with the value that it means', () => {
+  const name = 'TIMESTAMP WITH TIME ZONE'
+  const ours = {
+    ...rows([{ kind: 'duckdb', name }], []),
+    rows: [['1970-01-01 00:00:00.000000+00'], ['2024-02-29 12:34:56.000000+00']],
+  }
+  const theirs = {
+    ...rows([{ kind: 'pg', oid: 1184, modifier: -1 }], []),
+    rows: [['2024-02-29T12:34:56Z'], ['1970-01-01T00:00:00Z']],
+  }
+  const [cell] = differingCells(ours, theirs, new Map())
+  expect(cell?.subject).toBe(`not ${name} (node-postgres reads null): 1970-01-01T00:00:00Z`)
+})
