@@ -258,7 +258,9 @@ export class Causes {
     const needs = featuresOfCase(plan)
     const silence = !isOfAnyStatement(key) && needs.size > 0 && silenceOf(key)
     const telling = plan.steps.length === 1 ? tellingIn(needs) : []
-    this.explain(id, [silence, telling.length > 0 && symptomOf(key)], needs)
+    // The class of an error says too little. Only where a value cannot be sent does its message change with the value.
+    const isTold = telling.length > 0 && (!errorOf(key) || isUnsent(plan, key))
+    this.explain(id, [silence, isTold && symptomOf(key)], needs)
     if (key.shows === ENDS_AFTER_ANSWER)
       this.explain(id, [symptomOf(key)], featuresOfCase({ ...plan, steps: plan.steps.slice(-2) }))
     // A second fault that needs none of this shows in other statements, too. One of a type may be in any column of a wide row.

@@ -237,6 +237,15 @@ test('errors with other messages are other causes, although they need the same w
   ).toEqual([0, 1, 1, 3, 4])
 })
 
+test('a refused statement does not explain another error of the same class after it has succeeded', () => {
+  const shows = 'error internal where done was right'
+  const failed = (text: string, message: string) =>
+    [text, { kind: 'outcome', shows, change: `an error: ${message}` }] as const
+  expect(
+    causesOf(failed('SET a = 0;', 'invalid SET'), failed('SET b = 0; BEGIN;', 'nil pointer')),
+  ).toEqual([0, 1])
+})
+
 test('a fault at an empty statement says nothing of other statements that are sent in the same way', () => {
   const extended = (sql: string) =>
     [`-- @delivery extended\n-- @batch\n${sql}\n-- @end\n`, { kind: 'hang' }] as const
