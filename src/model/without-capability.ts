@@ -5,7 +5,7 @@ const WITHOUT: Readonly<Record<Capability, string>> = {
   'multi-session': 'there cannot be several sessions at once',
   schemas: 'no schema can be made',
   transactions: 'BEGIN and ROLLBACK are not understood',
-  'attach-memory': "ATTACH ':memory:' is not understood",
+  'attach-memory': "ATTACH ':memory:' or DETACH is not understood",
   'attach-file': 'no folder is known whose files both sides see (--subject-files)',
   'duckdb-catalog': "duckdb_tables() and DuckDB's other catalog functions are missing",
   returning: 'INSERT ... RETURNING is not understood',

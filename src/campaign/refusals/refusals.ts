@@ -140,7 +140,7 @@ export class Refusals {
     const times = count(this.lost, needs.join())
     if (times !== LOST_BY_DELIVERY_MAX) return
     const how = forms.length > 0 ? ` with ${forms.map(([, words]) => words).join(' and ')}` : ''
-    const because = `the endpoint lost ${times} connections at the delivery ${delivery}${how}`
+    const because = `${times} statements had no proper answer at the delivery ${delivery}${how}`
     this.refusals.unshift({ needs: new Set(needs), because, times: 0, trust: 'sure' })
   }
 

@@ -127,7 +127,7 @@ SELECT a FROM t;`
     const run = losingAt(at)
     for (const text of ['1', '2', '32', '42']) await run(before + prepared(text))
     const { found, simplified } = await run(prepared('1'))
-    const because = 'the endpoint lost 3 connections at the delivery prepared'
+    const because = '3 statements had no proper answer at the delivery prepared'
     expect({ found, simplified }).toEqual({
       found: undefined,
       simplified: [{ what: 'statement', because, count: 1 }],
@@ -142,7 +142,7 @@ SELECT a FROM t;`
     const run = losingAt(text)
     const lossy = `BEGIN;\n-- @delivery ${delivery}\nSELECT ${text};`
     for (const one of [prepared('1'), lossy, lossy, lossy]) await run(one)
-    const because = `the endpoint lost 3 connections at the delivery prepared with ${how}`
+    const because = `3 statements had no proper answer at the delivery prepared with ${how}`
     expect((await run(lossy)).simplified).toEqual([{ what: 'statement', because, count: 1 }])
     expect((await run(prepared('1'))).simplified).toEqual([])
   })
