@@ -57,7 +57,7 @@ function sentences(fault: OrderFault): readonly [wrong: string, promised: string
       ]
     case 'failed':
       return [
-        `the commit ${fault.key} was answered with an error and is there as snapshot ${fault.position}`,
+        `the commit ${fault.key} failed for its client and is there as snapshot ${fault.position}`,
         `nothing of ${fault.key}`,
       ]
     case 'foreign':
