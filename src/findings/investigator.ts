@@ -164,7 +164,7 @@ export class Investigator {
     const replay = () => this.reached(() => order(found, { ...place, investigation }))
     const first = await replay()
     if (!first) return undefined
-    if (!place.explaining(first.difference) && placeOf(first) !== placeOf(await replay()))
+    if (!place.explaining(first.difference) && kindAndStep(first) !== kindAndStep(await replay()))
       return undefined
     await place.consider(first.trial)
     return first.difference
@@ -225,7 +225,7 @@ export class Investigator {
     if (found.kind !== 'finding' || (mayBeKnown && this.accepting(found))) return found
     const search = { sides, investigation }
     const finding = await withWrite(await orWrongCheck(found, sides, how), search)
-    return triedOnBaseline(finding, oracles, how)
+    return triedOnBaseline(finding, how)
   }
 
   /**
@@ -285,7 +285,7 @@ export class Investigator {
     const found = await investigate(alone, place.origin, place.sides, how)
     if (found.kind !== 'finding') return undefined
     const finding = asStale(staleness, found, this.waiting.trial.evidence.plan)
-    return place.conclude(await triedOnBaseline(finding, alone.oracles, how))
+    return place.conclude(await triedOnBaseline(finding, how))
   }
 
   private async wrongOf(writes: readonly WrongWrite[]) {
@@ -326,7 +326,7 @@ export class Investigator {
   }
 }
 
-function placeOf(shown: Replay | undefined): string {
+function kindAndStep(shown: Replay | undefined): string {
   const { mismatch, stepIndex } = shown?.difference.mismatch ?? {}
   return JSON.stringify([mismatch, stepIndex])
 }

@@ -1,4 +1,3 @@
-import type { Oracle } from '../../model/verdict.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { tryPlan } from '../../trial/trial.js'
 import { showsAgain, signatureOf } from '../identity/signature.js'
@@ -10,8 +9,7 @@ import type { AttributionRun } from './votes.js'
 /** Runs the smallest case of a finding on the baseline, too: what it shows there as well is older than the change under test. */
 export async function triedOnBaseline(
   finding: Finding,
-  oracles: readonly Oracle[],
-  { baseline, settings }: Pick<Investigation, 'baseline' | 'settings'>,
+  { baseline, settings, oracles }: Investigation,
 ): Promise<Finding> {
   const oracle = oracles.find(({ name }) => name === finding.oracle)
   if (!baseline || !oracle || finding.status === 'unconfirmed') return finding

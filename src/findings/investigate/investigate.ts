@@ -75,7 +75,7 @@ export type InvestigationResult = Finding | { readonly kind: 'doubtful'; readonl
 
 /**
  * Investigates a mismatch in this order: check that the reference agrees with itself, confirm the mismatch, reduce the
- * case, find the cause, and compute the id. What only concurrent clients show is run again as a whole.
+ * case, attribute it by votes, and compute the id. What only concurrent clients show is run again as a whole.
  */
 export async function investigate(
   asFound: FoundMismatch,
