@@ -258,9 +258,9 @@ export class Causes {
     const needs = featuresOfCase(plan)
     const silence = !isOfAnyStatement(key) && needs.size > 0 && silenceOf(key)
     const telling = plan.steps.length === 1 ? tellingIn(needs) : []
-    // The class of an error says too little. Only where a value cannot be sent does its message change with the value.
-    const isTold = telling.length > 0 && (!errorOf(key) || isUnsent(plan, key))
-    this.explain(id, [silence, isTold && symptomOf(key)], needs)
+    // Many errors have one class, so an error is recognised by its message. That of a value which cannot be sent varies with the value.
+    const isBySymptom = telling.length > 0 && (!errorOf(key) || isUnsent(plan, key))
+    this.explain(id, [silence, isBySymptom && symptomOf(key)], needs)
     if (key.shows === ENDS_AFTER_ANSWER)
       this.explain(id, [symptomOf(key)], featuresOfCase({ ...plan, steps: plan.steps.slice(-2) }))
     // A second fault that needs none of this shows in other statements, too. One of a type may be in any column of a wide row.

@@ -339,7 +339,7 @@ function deliveryOf(plan: Plan): string | undefined {
     ?.delivery.replace(/prepared|pipeline/, 'extended')
 }
 
-/** Not for an INTEGER, which a reduction leaves where the value does not matter. */
+/** Whether the server cannot send a value of this type. An INTEGER does not count: a reduction leaves one where the value does not matter. */
 export function isUnsent(plan: Plan, key: DifferenceKey): boolean {
   const isSilent = isUnanswered({ mismatch: key.kind }) || key.kind === 'row-count'
   const isLost = isSilent || OWN_ERROR.test(key.shows)

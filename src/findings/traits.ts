@@ -28,7 +28,7 @@ export function traitsOf(finding: FoundCase, key: DifferenceKey) {
   const write = writeOf(finding)
   const isOnlyCount = key.kind === 'affected-rows' && !finding.write && !isFleeting(finding)
   const family = isOnlyCount ? `family: ${key.kind}` : familyOf(key)
-  // Errors are joined by their messages: the same features may lead to many of them.
+  // Statements with the same features may fail for different reasons, so errors are joined by their messages.
   const isError = family === 'family: outcome' && key.change?.startsWith('an error: ')
   return {
     ...{ finding, key, features, needs, type, write },

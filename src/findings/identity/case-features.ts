@@ -43,7 +43,7 @@ export function featuresOfCase(
     const words = printDelivery(one)?.replace(/^(?:prepared|pipeline)/, 'extended $&')
     return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
   })
-  const counts = statementsOf(plan).flatMap((one) => {
+  const ofTexts = statementsOf(plan).flatMap((one) => {
     if (isSeveralInOne(one)) return 'several statements in one text'
     return splitStatements(one.sql).length === 0 ? 'an empty statement' : []
   })
@@ -53,7 +53,7 @@ export function featuresOfCase(
     .map((one) =>
       one.replace(/^clause:.* /, '').replace(/^(?:cast|column|parameter|result):/, 'type:'),
     )
-  return new Set([...named, ...deliveries, ...counts])
+  return new Set([...named, ...deliveries, ...ofTexts])
 }
 
 /** Those of the query that reads the rows of an end state. */

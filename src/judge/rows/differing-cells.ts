@@ -1,6 +1,6 @@
 import type { Cell, Column, Outcome, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
-import { parseDuckType } from '../../types/duck-type.js'
+import { anyDuckType } from '../../types/duck-type.js'
 import { isMarked, misreadValue } from '../../values/postgres/column-reader.js'
 import { comparableRows } from './cells.js'
 import { diffRows, type RowDiff } from './row-diff.js'
@@ -38,9 +38,9 @@ export function firstPair(
   return [row, mostAlike(row, onlySubject.slice(0, PARTNERS_MAX), columns) ?? []]
 }
 
-/** A cell that could not be read may stand for any value, so it counts more than one with another value. */
+/** A cell that clients misread counts as the value that it means. One that cannot be read may be any value, so it counts half. */
 export function mostAlike(row: Row, others: readonly Row[], columns: readonly Column[]) {
-  const types = columns.map(({ type }) => type.kind === 'duckdb' && parseDuckType(type.name))
+  const types = columns.map(({ type }) => type.kind === 'duckdb' && anyDuckType(type.name))
   const likeness = (cell: Cell, at: number) => {
     const meant = cell && types[at] ? (misreadValue(cell, types[at]) ?? cell) : cell
     return cell === row[at] || meant === row[at] ? 2 : Number(isMarked(cell))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { differingCells } from '../../../src/judge/rows/differing-cells.js'
+import { differingCells, mostAlike } from '../../../src/judge/rows/differing-cells.js'
 import type { Cell, DeclaredType, Rows } from '../../../src/model/outcome.js'
 
 const rows = (types: readonly DeclaredType[], row: readonly Cell[]): Rows => ({
@@ -27,4 +27,9 @@ test('in rows that come in another order, a text that clients misread is paired 
   }
   const [cell] = differingCells(ours, theirs, new Map())
   expect(cell?.subject).toBe(`not ${name} (node-postgres reads null): 1970-01-01T00:00:00Z`)
+})
+
+test('rows are paired although the name of a type cannot be parsed', () => {
+  const { columns } = rows([{ kind: 'duckdb', name: 'STRUCT(' }], [])
+  expect(mostAlike(['a'], [['b'], ['a']], columns)).toEqual(['a'])
 })
