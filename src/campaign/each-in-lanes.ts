@@ -3,8 +3,6 @@ export interface Lanes<Item, Lane> {
   readonly signal: AbortSignal
   /** Further items for a lane that has nothing to do; none where all are done. */
   readonly more?: () => readonly Item[]
-  /** Once this is true, no other item begins. */
-  readonly isEnough?: () => boolean
 }
 
 /**
@@ -13,13 +11,13 @@ export interface Lanes<Item, Lane> {
  */
 export async function eachInLanes<Item, Lane>(
   items: readonly Item[],
-  { lanes, signal, more = () => [], isEnough = () => false }: Lanes<Item, Lane>,
+  { lanes, signal, more = () => [] }: Lanes<Item, Lane>,
   work: (item: Item, lane: Lane) => Promise<void>,
 ): Promise<void> {
   const waiting = [...items]
   let hasFailed = false
   const next = () => {
-    if (hasFailed || signal.aborted || isEnough()) return undefined
+    if (hasFailed || signal.aborted) return undefined
     if (waiting.length === 0) waiting.push(...more())
     return waiting.shift()
   }

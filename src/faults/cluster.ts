@@ -1,5 +1,4 @@
-import { placedTokens } from '../sql/placed-tokens.js'
-import { rowsOfValues } from '../sql/values-rows.js'
+import { insertedRows } from '../sql/values-rows.js'
 import { readFrontendMessage } from '../wire/server/frontend-message.js'
 import { isError, ready } from '../wire/server/messages.js'
 import { ofRepeated } from './commits.js'
@@ -64,9 +63,7 @@ export const ATTACHED = {
 
 /** One INSERT for each row of an INSERT ... VALUES; none for anything else. */
 function singleRows(sql: string): readonly string[] {
-  const tokens = placedTokens(sql)
-  const values = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
-  const rows = tokens[0]?.word === 'INSERT' && values > 0 ? rowsOfValues(tokens, values) : []
+  const rows = insertedRows(sql)
   const [first, last] = [rows[0], rows.at(-1)]
   if (!first || !last) return []
   return rows.map(

@@ -145,8 +145,8 @@ function quoted(text: string, start: number): Token | undefined {
   return closedAt(end, 'string', text, start)
 }
 
-/** A doubled quote stands for itself. */
-function endOfQuoted(text: string, start: number, quote: string): number | undefined {
+/** A doubled quote stands for itself. A regular expression runs out of stack on values of many megabytes. */
+export function endOfQuoted(text: string, start: number, quote: string): number | undefined {
   let at = text.indexOf(quote, start + 1)
   while (at >= 0 && text[at + 1] === quote) at = text.indexOf(quote, at + 2)
   return at < 0 ? undefined : at + 1

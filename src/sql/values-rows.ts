@@ -1,4 +1,4 @@
-import type { TokenWithDepth } from './placed-tokens.js'
+import { placedTokens, type TokenWithDepth } from './placed-tokens.js'
 
 export function rowsOfValues(
   tokens: readonly TokenWithDepth[],
@@ -15,4 +15,11 @@ export function rowsOfValues(
     else if (word !== ',') break
   }
   return rows
+}
+
+/** The rows of an INSERT ... VALUES; none for anything else. */
+export function insertedRows(sql: string): ReturnType<typeof rowsOfValues> {
+  const tokens = /\binsert\b/i.test(sql) ? placedTokens(sql) : []
+  const values = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
+  return tokens[0]?.word === 'INSERT' && values > 0 ? rowsOfValues(tokens, values) : []
 }

@@ -43,10 +43,10 @@ export const SCHEDULES = {
       yield* leaderFails('kill', between)
     },
   },
-  'rolling-restart': rolling('drain'),
-  'rolling-upgrade': rolling('upgrade'),
-  'rebuild-follower': rebuilding(followers(1)),
-  'rebuild-leader': rebuilding((nodes) => nodes.filter(({ leads }) => leads)),
+  'rolling-restart': rolling(['drain']),
+  'rolling-upgrade': rolling(['upgrade']),
+  'rebuild-follower': rolling(['kill', 'wipe'], followers(1)),
+  'rebuild-leader': rolling(['kill', 'wipe'], (nodes) => nodes.filter(({ leads }) => leads)),
   'cut-connections': {
     needs: [],
     run: function* ({ before, between }) {
@@ -93,31 +93,20 @@ function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
   }
 }
 
-function rolling(action: NodeAction): FaultSchedule {
+/** Each chosen node in its turn gets the actions, with writes between them, and is repaired before the next. */
+function rolling(actions: readonly NodeAction[], choose?: Choose): FaultSchedule {
   return {
-    needs: [action],
+    needs: actions,
+    ...(choose && { needsFollower: true }),
     run: function* ({ before, between }) {
       yield* written(before)
-      for (const { name } of yield* nodesNow()) {
+      const nodes = yield* nodesNow()
+      for (const { name } of choose?.(nodes) ?? nodes) {
         yield { kind: 'until', writes: 'sent', count: 1 }
-        yield* act(action, name)
-        yield* repaired(between)
-      }
-    },
-  }
-}
-
-function rebuilding(choose: Choose): FaultSchedule {
-  return {
-    needs: ['kill', 'wipe'],
-    needsFollower: true,
-    run: function* ({ before, between }) {
-      yield* written(before)
-      for (const { name } of choose(yield* nodesNow())) {
-        yield { kind: 'until', writes: 'sent', count: 1 }
-        yield* act('kill', name)
-        yield* written(between)
-        yield* act('wipe', name)
+        for (const [at, action] of actions.entries()) {
+          if (at > 0) yield* written(between)
+          yield* act(action, name)
+        }
         yield* repaired(between)
       }
     },

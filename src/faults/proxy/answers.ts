@@ -1,6 +1,5 @@
-import { placedTokens } from '../../sql/placed-tokens.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { rowsOfValues } from '../../sql/values-rows.js'
+import { insertedRows } from '../../sql/values-rows.js'
 import type { WireMessage } from '../../wire/server/frame-reader.js'
 import {
   bare,
@@ -15,14 +14,8 @@ import type { ClientRequest, ProxiedConnection } from './requests.js'
 /** The command tag of a successful statement, for one that the server did not execute. */
 export function tagFor(sql: string): string {
   const kind = statementKind(sql)
-  if (kind === 'INSERT') return `INSERT 0 ${rowCount(sql)}`
+  if (kind === 'INSERT') return `INSERT 0 ${insertedRows(sql).length}`
   return kind === 'UPDATE' || kind === 'DELETE' ? `${kind} 1` : kind
-}
-
-function rowCount(sql: string): number {
-  const tokens = placedTokens(sql)
-  const values = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
-  return values < 0 ? 0 : rowsOfValues(tokens, values).length
 }
 
 /** What a server would send for the rest of a request if all of it succeeded. `said` is what it has sent so far. */

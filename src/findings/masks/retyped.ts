@@ -1,4 +1,5 @@
 import { typeName } from '../../judge/describe.js'
+import { readAs } from '../../judge/rows/read-values.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { isFittingOid } from '../../types/fitting-oid.js'
@@ -8,7 +9,7 @@ import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { sentText } from '../../values/postgres/cell-encoding.js'
 import { binaryReader } from '../../values/postgres/from-pg-binary.js'
 import { textReader } from '../../values/postgres/from-pg-text.js'
-import { DecodeError, duckTypeOfOid, wireCanonical } from '../../values/postgres/wire-canonical.js'
+import { duckTypeOfOid } from '../../values/postgres/wire-canonical.js'
 
 /**
  * The subject's result with one column converted to the reference's type. A value that differs only because of its type
@@ -29,7 +30,7 @@ export function retyped(reference: Rows, subject: Rows, index: number): Rows {
     const read = asWanted(cell, wanted)
     const forms = [
       `text ${read}`,
-      ...formsOf(canonical(cell, told), told),
+      ...formsOf(readAs(cell, told.type) ?? cell, told),
       ...readers.flatMap((one) => one(cell) ?? []).map((value) => `text ${withoutTags(value)}`),
     ]
     const found = forms.map((form) => same.get(form))
@@ -97,13 +98,4 @@ function withoutZeros(number: string): string {
 
 function expanded(number: string): string {
   return Number.isInteger(Number(number)) ? BigInt(Number(number)).toString() : number
-}
-
-function canonical(cell: string, column: Column): string {
-  try {
-    return wireCanonical(cell, column.type) ?? cell
-  } catch (error) {
-    if (error instanceof DecodeError) return cell
-    throw error
-  }
 }

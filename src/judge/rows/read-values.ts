@@ -34,7 +34,7 @@ function valuesOf({ type }: Column, rows: Rows['rows'], at: number): readonly Ce
   if (type.kind === 'duckdb') return undefined
   const duckType = duckTypeOfOid(type.oid, type.modifier)
   // Only the type of a numeric without precision is none of DuckDB's.
-  const read = duckType ? cellDecoder(duckType, type) : (cell: string) => numeric(cell, type)
+  const read = duckType ? cellDecoder(duckType, type) : (cell: string) => readAs(cell, type)
   const values = rows.map((row) => {
     const cell = row[at] ?? null
     return cell === null ? null : read(cell)
@@ -42,7 +42,8 @@ function valuesOf({ type }: Column, rows: Rows['rows'], at: number): readonly Ce
   return values.includes(undefined) ? undefined : (values as readonly Cell[])
 }
 
-function numeric(cell: string, type: DeclaredType): string | undefined {
+/** Undefined where the cell is no value of the type, or the type is unknown. */
+export function readAs(cell: string, type: DeclaredType): string | undefined {
   try {
     return wireCanonical(cell, type) ?? undefined
   } catch (error) {

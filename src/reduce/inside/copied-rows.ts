@@ -1,8 +1,7 @@
 import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
-import { placedTokens } from '../../sql/placed-tokens.js'
-import { rowsOfValues } from '../../sql/values-rows.js'
+import { insertedRows } from '../../sql/values-rows.js'
 import { type CopyPieces, copyPieces } from '../../wire/client/copy-pieces.js'
 import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
@@ -81,11 +80,4 @@ export async function reduceInsertedRows(search: Search): Promise<void> {
       kept.length === 0 ? undefined : withText(plan, index, before + kept.join(', ') + behind),
     )
   }
-}
-
-function insertedRows(sql: string): ReturnType<typeof rowsOfValues> {
-  if (!/^\s*insert\b/i.test(sql)) return []
-  const tokens = placedTokens(sql)
-  const values = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)
-  return values < 0 ? [] : rowsOfValues(tokens, values)
 }

@@ -1,16 +1,16 @@
 import { once } from 'node:events'
-import { type AddressInfo, createServer, type Server } from 'node:net'
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 
 /** Ports of 127.0.0.1 that are free now. All are held at once while they are chosen, so they differ. */
 export async function freePorts(count: number): Promise<readonly number[]> {
-  const servers = await Promise.all(Array.from({ length: count }, listen))
+  const servers = await Promise.all(Array.from({ length: count }, () => listening()))
   const ports = servers.map((server) => (server.address() as AddressInfo).port)
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))))
   return ports
 }
 
-async function listen(): Promise<Server> {
-  const server = createServer().listen(0, '127.0.0.1')
+export async function listening(accept?: (socket: Socket) => void): Promise<Server> {
+  const server = createServer(accept).listen(0, '127.0.0.1')
   await once(server, 'listening')
   return server
 }

@@ -1,16 +1,12 @@
 import { CAPABILITIES, ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
+import { duckdb } from './duckdb.js'
 
 /** A DuckDB behind its own protocol, which has no cancel, formats or pages, and carries no data for a COPY. */
 export const quack: Profile = {
+  ...duckdb,
   name: 'quack',
   summary: "A DuckDB server, by DuckDB's own protocol.",
   capabilities: new Set(ENGINE_CAPABILITIES),
-  types: new Map(),
-  statusAfterError: 'duckdb',
-  batches: 'each',
-  isComplete: true,
-  reads: 'linearizable',
-  sessionSetup: [],
 }
 
 const NOT_ANSWERED = /^(?:cancel|attach-file|copy-from-stdin.*)$/

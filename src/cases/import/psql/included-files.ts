@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { realpathSync } from 'node:fs'
 import { isAbsolute, relative, resolve } from 'node:path'
 import { readBytes } from '../../../files/read-bytes.js'
@@ -55,12 +56,8 @@ export class IncludedFiles {
   }
 }
 
-export function utf8Text(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch {
-    return undefined
-  }
+export function utf8Text(bytes: Buffer): string | undefined {
+  return isUtf8(bytes) ? bytes.toString('utf8') : undefined
 }
 
 /** Whether a relative path leaves its folder. On Windows, a path on another drive stays absolute. */

@@ -1,3 +1,5 @@
+import { endOfQuoted } from '../../../sql/lexer.js'
+
 import { replaceNumbered } from '../../../sql/parameters.js'
 import { untypedLiteral } from '../untyped-value.js'
 
@@ -16,20 +18,13 @@ export function readParameters(text: string): LoggedParameters {
   NAME.lastIndex = list.index + list[0].length
   for (let found = NAME.exec(text); found; found = NAME.exec(text)) {
     const start = NAME.lastIndex
-    const end = found[2] === 'NULL' ? start : closingQuote(text, start)
+    const end = found[2] === 'NULL' ? start : endOfQuoted(text, start - 1, "'")
     if (end === undefined) break
-    const value = found[2] === 'NULL' ? null : text.slice(start, end).replaceAll("''", "'")
+    const value = found[2] === 'NULL' ? null : text.slice(start, end - 1).replaceAll("''", "'")
     values.set(Number(found[1]), value)
-    NAME.lastIndex = value === null ? start : end + 1
+    NAME.lastIndex = end
   }
   return values
-}
-
-/** The position of the quote that ends the value. A regular expression runs out of stack on values of many megabytes. */
-function closingQuote(text: string, start: number): number | undefined {
-  let at = text.indexOf("'", start)
-  while (at >= 0 && text[at + 1] === "'") at = text.indexOf("'", at + 2)
-  return at < 0 ? undefined : at
 }
 
 /** What PostgreSQL puts in place of the rest of a value that is longer than `log_parameter_max_length`. */

@@ -100,12 +100,12 @@ function withCopied(record: TraceRecord, copied: readonly CopyData[]): TraceReco
     texts.length === copied.length
       ? // psql also sends the line that ends the data in a script. Nothing is behind it.
         { text: texts.join('').replace(/(^|\n)\\\.\r?\n?$/, '$1') }
-      : { hex: copied.map((piece) => ('hex' in piece ? piece.hex : hexOf(piece.text))).join('') }
+      : {
+          hex: copied
+            .map((piece) => ('hex' in piece ? piece.hex : Buffer.from(piece.text).toString('hex')))
+            .join(''),
+        }
   return { ...record, sent: { ...record.sent, copyData: withQuotedEnds(record.sql, copyData) } }
-}
-
-function hexOf(text: string): string {
-  return Buffer.from(text, 'utf8').toString('hex')
 }
 
 /** Whether the text is a single `COPY ... FROM STDIN`. In a longer text the data could belong to any of its statements. */

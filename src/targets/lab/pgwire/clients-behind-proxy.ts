@@ -1,7 +1,8 @@
 import { once } from 'node:events'
-import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
+import { type AddressInfo, connect, type Server, type Socket } from 'node:net'
 import { clusterFault, type MutantName, type Mutations } from '../../../faults/mutants.js'
 import { FaultyConnections } from '../../../faults/proxy/faulty-connections.js'
+import { listening } from '../../processes/free-ports.js'
 
 export interface BehindProxyOptions {
   readonly mutations: Mutations
@@ -44,10 +45,4 @@ export class ClientsBehindProxy {
     await once(socket, 'connect')
     return socket
   }
-}
-
-async function listening(accept: (socket: Socket) => void): Promise<Server> {
-  const server = createServer(accept).listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  return server
 }

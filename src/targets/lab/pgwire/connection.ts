@@ -40,10 +40,6 @@ export class Connection {
     return this.wake !== undefined
   }
 
-  get isGone(): boolean {
-    return this.gone
-  }
-
   /** The next packet of the start-up; undefined when the client is gone. */
   startupFrame(): Promise<WireMessage | undefined> {
     return this.next(() => this.frames.nextStartup())

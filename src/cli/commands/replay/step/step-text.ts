@@ -1,3 +1,4 @@
+import { stepText } from '../../../../findings/steps-shown.js'
 import { describeOutcome, describeRows } from '../../../../judge/describe.js'
 import type { StepRecord } from '../../../../model/history.js'
 import type { Outcome } from '../../../../model/outcome.js'
@@ -5,12 +6,6 @@ import type { Step } from '../../../../model/plan.js'
 import type { Kept, Session, Shell } from '../../../../model/target.js'
 import type { Mismatch } from '../../../../model/verdict.js'
 import { visible, visibleLines } from '../../../../report/visible.js'
-
-function stepText(step: Step): string {
-  if (step.kind !== 'statement') return `-- @${step.kind} ${step.session}`
-  const { sql, postgres } = step.statement
-  return postgres === undefined ? sql : `${sql}\n-- in PostgreSQL's words:\n${postgres}`
-}
 
 export interface StepPosition {
   readonly name: string
