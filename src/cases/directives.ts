@@ -203,10 +203,11 @@ export function printHeader(header: CaseHeader, features: readonly string[]): re
   const facts = (['finding', 'oracle', 'kind'] as const).flatMap((key) =>
     header[key] === undefined ? [] : [`${key}: ${header[key]}`],
   )
-  const { from, known } = header
+  const { from, repeat, known } = header
   return [
     ...(facts.length > 0 ? [`-- ${facts.join('   ')}`] : []),
     ...(from ? [`-- from: ${from.workload} seed=${from.seed} index=${from.index}`] : []),
+    ...(repeat ? [`-- repeat: ${repeat}`] : []),
     ...(features.length > 0 ? [`-- features: ${features.join(', ')}`] : []),
     ...(known ? printKnown(known) : []),
   ]
@@ -224,6 +225,9 @@ export interface MalformedLine {
 export function readHeaderLine(comment: string): HeaderLine | MalformedLine | undefined {
   const known = readKnownLine(comment)
   if (known) return known
+  // With other words it is a comment, as it was for earlier versions.
+  const [, repeat] = /^--[ \t]*repeat:[ \t]*([1-9]\d{0,8})\s*$/.exec(comment) ?? []
+  if (repeat) return { repeat: Number(repeat) }
   const found = /^--[ \t]*(finding|oracle|kind|from|features):[ \t]*(.*)$/.exec(comment)
   if (!found) return undefined
   const value = (found[2] ?? '').trim()

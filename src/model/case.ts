@@ -13,6 +13,8 @@ export interface CaseHeader {
   readonly oracle?: string
   readonly kind?: string
   readonly from?: CaseId
+  /** The case does not differ every time. It agrees only if it does so in this many runs. */
+  readonly repeat?: number
   /** Set in cases under corpus/known: the difference that this case shows is accepted. */
   readonly known?: Known
 }

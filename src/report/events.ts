@@ -143,6 +143,8 @@ const caseFinished = z.object({
     .optional(),
   /** The kind of mismatch that the case showed when it was recorded, if it no longer shows it. */
   mended: z.string().optional(),
+  /** How often a repeated case was run. The other fields are those of its last run. */
+  runs: count.optional(),
   /** What the same seed gives again each time; missing in older logs, and what clients at once have answered. */
   hashes: z
     .object({ plan: z.string(), answers: z.string().optional(), states: listOf(z.string()) })

@@ -54,8 +54,8 @@ export function notRunText(event: FactsOf<'case-not-run'>): string {
 }
 
 /** Example: `corpus/x.case.sql: agrees now (was type mismatch)`. */
-export function mendedText({ workload, mended = '' }: EventOf<'case-finished'>): string {
-  return `${visible(workload)}: agrees now (was ${kindText({ mismatch: mended })})`
+export function mendedText({ workload, mended = '', runs }: EventOf<'case-finished'>): string {
+  return `${visible(workload)}: agrees now${runs ? ` in ${runs} runs` : ''} (was ${kindText({ mismatch: mended })})`
 }
 
 type LeftOpen = Pick<RunSummary, 'unfollowed' | 'open' | 'finished'>

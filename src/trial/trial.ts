@@ -67,6 +67,8 @@ export interface Trial {
   readonly commits?: readonly DecidedCommit[]
   /** Why the reference needed more than one attempt to execute the serial order of the clients. */
   readonly lost?: readonly string[]
+  /** Of a repeated case: how often it was run, this trial included. */
+  readonly runs?: number
 }
 
 /**

@@ -103,6 +103,7 @@ export function caseFinished(
       lostWrites: lostWrites(concurrent.clients),
     }),
     ...(more.mended !== undefined && { mended: more.mended }),
+    ...((trial.runs ?? 1) > 1 && { runs: trial.runs }),
     ...(more.hashed && { hashes: hashesOf(trial.evidence, more.hashed) }),
   }
 }

@@ -2,6 +2,7 @@ import type { SideSpecs } from '../../config/settings.js'
 import type { Investigation } from '../../findings/investigate/investigate.js'
 import type { Case } from '../../model/case.js'
 import type { Oracle } from '../../model/verdict.js'
+import { repeatCase } from '../../trial/repeat.js'
 import { type Trial, tryPlan } from '../../trial/trial.js'
 import { noteLine } from '../output/lines.js'
 import { allOracles, allPrograms } from '../registry.js'
@@ -14,6 +15,7 @@ export interface BothSides {
   readonly opened: OpenedSides
   /** Investigates a mismatch without making its case smaller. */
   readonly investigation: Investigation
+  /** Repeats a case whose header asks for it. */
   tryCase(whole: Case): Promise<Trial>
 }
 
@@ -45,7 +47,8 @@ export async function withBothSides<T>(
       reduceBudgetMs: 0,
       nowMs: clock.nowMs,
     }
-    const tryCase = (whole: Case) => tryPlan(whole.plan, sides, oracles, settings)
+    const tryCase = (whole: Case) =>
+      repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal)
     return await work({ opened, investigation, tryCase })
   } finally {
     await opened.close()

@@ -49,9 +49,10 @@ export async function attribute(
     isViolation,
     isAlone: isAbsent(sides.reference.facts),
   })
+  // The votes on a flaky case agree or differ by chance.
+  if (accused.isFlaky) return decided
   if (mismatch !== 'value' && mismatch !== 'type' && rightAsText(votes))
     return { ...decided, diagnosis: UNSENT }
-  if (accused.isFlaky) return decided
   const { settings, isExplained } = voting
   const diagnosis = await unlessCutShort(() => diagnosisOf(accused, sides, settings, isExplained))
   // A statement that hangs or ends the server is not sent again to learn its rewritten text.

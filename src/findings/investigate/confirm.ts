@@ -17,6 +17,8 @@ export interface ReproductionCounts {
   readonly last: Pick<FoundMismatch, 'trial' | 'mismatch'> | undefined
 }
 
+type Odds = Pick<ReproductionCounts, 'seen' | 'of'>
+
 export interface ConfirmOptions {
   readonly settings: TrialSettings
   readonly oracles: readonly Oracle[]
@@ -93,20 +95,28 @@ const OFTEN_ENOUGH = 0.2
  * The number of runs before a candidate is rejected. Of all candidates that show the finding as often as this series,
  * 95 % are accepted.
  */
-export function attemptsFor({ seen, of }: Pick<ReproductionCounts, 'seen' | 'of'>): number {
+export function attemptsFor({ seen, of }: Odds): number {
   if (seen === 0 || seen >= of) return 1
   return Math.ceil(Math.log(MISSED) / Math.log(1 - seen / of))
 }
 
-export function isSeldom({ seen, of }: Pick<ReproductionCounts, 'seen' | 'of'>): boolean {
+/** The rarest wrong answer that a replay is meant to show again. */
+const RAREST = { seen: 1, of: 50 }
+
+/**
+ * The number of runs after which a case that may miss its fault counts as mended. The counts overstate how often it shows,
+ * because a case is only counted once it has shown. Concurrent clients send so many statements that a few runs do.
+ */
+export function repeatFor({ seen, of }: Odds, plan: Plan): number {
+  return attemptsFor(seen < of && !plan.clients ? RAREST : { seen, of: of + 1 })
+}
+
+export function isSeldom({ seen, of }: Odds): boolean {
   return seen < SELDOM * of
 }
 
 /** Whether a smaller case still shows the finding often enough to continue with it. */
-export function isOftenEnough(
-  smaller: Pick<ReproductionCounts, 'seen' | 'of'>,
-  before: Pick<ReproductionCounts, 'seen' | 'of'>,
-): boolean {
+export function isOftenEnough(smaller: Odds, before: Odds): boolean {
   const [now, then] = [smaller, before].map(({ seen, of }) => (of === 0 ? 1 : seen / of))
   return (now ?? 0) >= Math.min(then ?? 0, Math.max(OFTEN_ENOUGH, KEPT_SHARE * (then ?? 0)))
 }

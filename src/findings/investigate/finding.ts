@@ -9,7 +9,7 @@ import { findingFacts } from '../identity/finding-facts.js'
 import { fingerprint, signatureLines } from '../identity/fingerprint.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { CandidateCounts } from './candidates.js'
-import type { ReproductionCounts } from './confirm.js'
+import { type ReproductionCounts, repeatFor } from './confirm.js'
 
 /** A mismatch that was looked into. The counts are those of the case before its reduction where all runs showed it, and else of the smallest. */
 export interface Finding extends Omit<ReproductionCounts, 'last'> {
@@ -49,27 +49,29 @@ interface Circumstances {
   /** Without them, the case was not run again. */
   readonly runs?: Omit<ReproductionCounts, 'last'>
   readonly observed?: string
+  readonly reduction?: Reduction
 }
 
 /** Gives a mismatch its id and its case. */
 export function findingOf(
   { trial, oracle, mismatch }: FoundMismatch,
-  { sides, from, plan = trial.evidence.plan, runs, observed }: Circumstances,
+  { sides, from, plan = trial.evidence.plan, runs, observed, reduction }: Circumstances,
 ): Finding {
   const { evidence } = trial
   const facts = findingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
   const id = fingerprint(facts)
-  const whole = {
-    header: { finding: id, oracle: oracle.name, kind: mismatch.mismatch, from },
-    plan,
-  }
   const { seen = 0, of = 0, instead = [] } = runs ?? {}
+  // A case that stayed large may have met a flaky fault in each of its few runs.
+  const mayMiss = seen > 0 && (seen < of || plan.clients || reduction?.minimal === false)
+  const repeat = mayMiss && { repeat: repeatFor({ seen, of }, plan) }
+  const header = { finding: id, oracle: oracle.name, kind: mismatch.mismatch, from, ...repeat }
+  const whole = { header, plan }
   const status = runs && seen === of ? 'confirmed' : seen > 0 ? 'flaky' : 'unconfirmed'
   return {
     kind: 'finding',
     ...{ id, oracle: oracle.name, signature: signatureLines(facts), mismatch, trial },
     ...{ status, seen, of, instead, observed },
-    ...{ reduceMs: 0, case: whole, original: whole },
+    ...{ reduction, reduceMs: 0, case: whole, original: whole },
   }
 }
 

@@ -253,13 +253,14 @@ async function conclude(
 ): Promise<InvestigationResult> {
   const counted = withFirstRun(shrunk?.runs ?? first, found.mismatch, sides, investigation)
   const shown = { ...found, ...shrunk?.shown, oracle: found.oracle }
+  const { reduction, tiers } = shrunk ?? {}
   // Nobody knows which of the original's features the smaller case still has.
-  const plan = shrunk ? { ...shrunk.reduction.case.plan, features: [] } : original.plan
+  const plan = reduction ? { ...reduction.case.plan, features: [] } : found.trial.evidence.plan
   const runs = { ...counted, instead: first.instead }
-  const finding = findingOf(shown, { sides, from: original.header.from, plan, runs })
+  const finding = findingOf(shown, { sides, from: original.header.from, plan, runs, reduction })
   investigation.tell?.('asking whose fault it is')
   // A case that stayed large goes with the known flaky fault. It gets no votes, because each would run all of it.
-  const isLarge = investigation.isBriefIfFlaky && !shrunk?.reduction.minimal
+  const isLarge = investigation.isBriefIfFlaky && !reduction?.minimal
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =
     isUnseen || isLarge || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
@@ -268,9 +269,8 @@ async function conclude(
           ...investigation,
           perturbed: await investigation.perturbed(),
         })
-  const { reduction, tiers } = shrunk ?? {}
   const whole = { ...finding.case, plan: original.plan }
-  return { ...finding, reduction, tiers, reduceMs, original: whole, attribution }
+  return { ...finding, tiers, reduceMs, original: whole, attribution }
 }
 
 /**

@@ -168,6 +168,7 @@ export const anyCase = (): fc.Arbitrary<Case> =>
       {
         finding: fc.constantFrom('GE-7f3a9c21', 'GE-00000000'),
         oracle: fc.constantFrom('differential', 'state'),
+        repeat: fc.integer({ min: 1, max: 1_000 }),
         kind: fc.constantFrom('type', 'row-count'),
         from: fc.record({
           workload: fc.constantFrom('typed-mutations', 'attach-storm'),

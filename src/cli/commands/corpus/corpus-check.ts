@@ -14,6 +14,7 @@ import { withoutCapabilities } from '../../../model/without-capability.js'
 import type { EventBody, EventOf } from '../../../report/events.js'
 import { elsewhereText } from '../../../report/findings.js'
 import { formatCount } from '../../../report/numbers.js'
+import { repeatCase } from '../../../trial/repeat.js'
 import { mismatchOf, type Sides, type Trial, tryPlan } from '../../../trial/trial.js'
 import { brokenFile } from '../../case-files.js'
 import { printLine } from '../../output/lines.js'
@@ -170,7 +171,8 @@ async function agreement(
   { oracles, settings, signal }: Investigation,
 ): Promise<readonly EventBody[] | undefined> {
   const startedMs = clock.nowMs()
-  const trial = await tryPlan(one.loaded.case.plan, sides, oracles, { ...settings, signal })
+  const run = () => tryPlan(one.loaded.case.plan, sides, oracles, { ...settings, signal })
+  const trial = await repeatCase(one.loaded.case, run, signal)
   if (!agrees(trial, sides)) return undefined
   return [finishedEvent(trial, one, { startedMs, index, profile: sides.profile })]
 }

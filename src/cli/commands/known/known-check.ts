@@ -21,7 +21,7 @@ import { type KnownUse, knownUse } from '../../../report/known.js'
 import { plural } from '../../../report/numbers.js'
 import { readEvents } from '../../../report/read-events.js'
 import { visible } from '../../../report/visible.js'
-import { mismatchOf } from '../../../trial/trial.js'
+import { mismatchOf, tryPlan } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import type { GivenFlags } from '../flags.js'
@@ -190,19 +190,20 @@ async function replayOne(
   both: BothSides,
   differences: KnownDifferences,
 ): Promise<KnownReplayResult> {
-  let last = await lookOnce(known, both, differences)
-  const times = AGREES_TIMES[known.case.plan.clients ? 'clients' : 'steps']
-  for (let time = 1; time < times && last.shows !== 'differs'; time += 1)
-    last = await lookOnce(known, both, differences)
-  return last
+  const { header, plan } = known.case
+  const times = Math.max(header.repeat ?? 1, AGREES_TIMES[plan.clients ? 'clients' : 'steps'])
+  for (let time = 1; ; time += 1) {
+    const last = await lookOnce(known, both, differences)
+    if (time === times || last.shows === 'differs') return last
+  }
 }
 
 async function lookOnce(
   { case: whole, known }: KnownCase,
-  { opened: { sides }, tryCase }: BothSides,
+  { opened: { sides }, investigation: { oracles, settings } }: BothSides,
   differences: KnownDifferences,
 ): Promise<KnownReplayResult> {
-  const trial = await tryCase(whole)
+  const trial = await tryPlan(whole.plan, sides, oracles, settings)
   const on = `on ${sides.subject.facts.name} ${sides.subject.facts.version}`.trim()
   const { all } = differencesIn(trial, sides.profile, differences)
   // Concurrent clients show a fault in other statements each time.

@@ -6,20 +6,17 @@ import { parseCount, parseDuration } from '../../../config/duration.js'
 import { reportsFolder } from '../../../config/settings.js'
 import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
 import { type FoundMismatch, signatureText } from '../../../findings/identity/signature.js'
-import {
-  type Investigation,
-  type InvestigationResult,
-  investigate,
-} from '../../../findings/investigate/investigate.js'
+import { type InvestigationResult, investigate } from '../../../findings/investigate/investigate.js'
 import type { ShrinkOptions } from '../../../findings/investigate/shrink.js'
 import { questionIn } from '../../../judge/oracle-query-header.js'
+import type { Case } from '../../../model/case.js'
 import { UsageError } from '../../../model/errors.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
 import { candidateKey } from '../../../reduce/search.js'
 import { createMasker } from '../../../report/mask.js'
 import { agreementText } from '../../../targets/absent.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
-import { mismatchOf, type Sides, tryPlan } from '../../../trial/trial.js'
+import { mismatchOf } from '../../../trial/trial.js'
 import { whyUnreadable } from '../../../trial/unreadable.js'
 import { EXIT } from '../../exit.js'
 import { Interrupt } from '../../interrupt.js'
@@ -98,16 +95,14 @@ function questionersOf(plan: Plan): readonly string[] {
   return [...new Set(asked)]
 }
 
-async function reduceOn(
-  { opened, investigation }: BothSides,
-  request: ReduceRequest,
-): Promise<number> {
+async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number> {
+  const { opened, investigation } = both
   const { loaded, name, say } = request
-  const { header, plan } = loaded.case
-  const first = await firstMismatch(plan, opened.sides, investigation)
+  if (investigation.signal.aborted) return endWith(`${name}: ${unshownText(0, '')}`)
+  const first = await firstMismatch(loaded.case, both)
   if (typeof first === 'string') return endWith(`${name}: ${first}`)
   const kept: KeptJournal = {}
-  const result = await investigate(first, header.from, opened.sides, {
+  const result = await investigate(first, loaded.case.header.from, opened.sides, {
     ...investigation,
     confirm: CONFIRM,
     isPatient: true,
@@ -200,30 +195,27 @@ const TRIES = 10
 
 const NOTHING_TO_JUDGE = 'no oracle has anything to judge in it, so there is nothing to reduce'
 
-export async function firstMismatch(
-  plan: Plan,
-  sides: Sides,
-  { oracles, settings, signal }: Pick<Investigation, 'oracles' | 'settings' | 'signal'>,
+async function firstMismatch(
+  { header, plan }: Case,
+  { opened, tryCase }: BothSides,
 ): Promise<FoundMismatch | string> {
-  let tries = 0
-  for (; tries < TRIES && !signal.aborted; tries += 1) {
-    const trial = await tryPlan(plan, sides, oracles, settings)
-    const shown = mismatchOf(trial)
-    if (shown) return { trial, ...shown }
-    if (trial.verdicts.length === 0) return NOTHING_TO_JUDGE
-    const unreadable = whyUnreadable(trial.evidence)
-    if (unreadable !== undefined) return unreadable
-    const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
-    if (unclear?.kind !== 'inconclusive') continue
-    const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
-    return `nothing can be said${where}, so there is nothing to reduce: ${unclear.because}`
-  }
-  return unshownText(tries, agreementText(sides.reference.facts))
+  const repeat = Math.max(header.repeat ?? 1, TRIES)
+  const trial = await tryCase({ header: { repeat }, plan })
+  const shown = mismatchOf(trial)
+  if (shown) return { trial, ...shown }
+  if (trial.verdicts.length === 0) return NOTHING_TO_JUDGE
+  const unreadable = whyUnreadable(trial.evidence)
+  if (unreadable !== undefined) return unreadable
+  const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
+  if (unclear?.kind !== 'inconclusive')
+    return unshownText(trial.runs ?? 1, agreementText(opened.sides.reference.facts), repeat)
+  const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
+  return `nothing can be said${where}, so there is nothing to reduce: ${unclear.because}`
 }
 
-/** Why there is no mismatch after `tries` runs. `agreement`: such as `both sides agree`. Fewer runs than TRIES mean that the user has interrupted them. */
-export function unshownText(tries: number, agreement: string): string {
+/** Why there is no mismatch after `tries` runs. `agreement`: such as `both sides agree`. Fewer runs than planned mean that the user has interrupted them. */
+export function unshownText(tries: number, agreement: string, planned = TRIES): string {
   if (tries === 0) return 'interrupted before it was run, so nothing can be said'
-  if (tries < TRIES) return `interrupted; ${agreement} so far (${tries} of ${TRIES} runs)`
+  if (tries < planned) return `interrupted; ${agreement} so far (${tries} of ${planned} runs)`
   return `${agreement}, there is nothing to reduce (${tries} runs)`
 }

@@ -17,6 +17,7 @@ import type { EventBody } from '../../../report/events.js'
 import { kindText } from '../../../report/words.js'
 import { isCutShort } from '../../../trial/cut-short.js'
 import { type SharedTrial, tryWhatBothHave } from '../../../trial/one-sided.js'
+import { repeatCase } from '../../../trial/repeat.js'
 import {
   type JudgedMismatch,
   judged,
@@ -38,6 +39,8 @@ export interface CasePlace {
   readonly index: number
   /** Whether the user has named the case, and wants to know if it is mended, or if most of its statements fail. */
   readonly isNamed?: boolean
+  /** Whether the user steps through the case or keeps its tables, so that it is not repeated. */
+  readonly isOnce?: boolean
   readonly watches?: TrialSettings['watches']
   /** Where many differences are accepted at once: gives the case without them. */
   readonly behindAccepted?: (trial: Trial) => Promise<BehindAccepted>
@@ -88,11 +91,14 @@ function mistakeIn(trial: Trial, one: NamedCase, { index }: CasePlace): readonly
 /** Leaves out the statements that only one side has. Of a finding it keeps them: one of them may be what it shows. */
 async function tryCase(
   whole: NamedCase,
-  { run: { opened, investigation, interrupt }, watches }: CasePlace,
+  { run: { opened, investigation, interrupt }, watches, isOnce }: CasePlace,
 ): Promise<{ readonly trial: Trial; readonly one: NamedCase }> {
   const { header, plan } = whole.loaded.case
-  const settings = { ...investigation.settings, signal: interrupt.signal, watches }
-  const run = (steps: Plan) => tryPlan(steps, opened.sides, investigation.oracles, settings)
+  const { signal } = interrupt
+  const settings = { ...investigation.settings, signal, watches }
+  const once = (steps: Plan) => tryPlan(steps, opened.sides, investigation.oracles, settings)
+  const run = (steps: Plan) =>
+    isOnce ? once(steps) : repeatCase(whole.loaded.case, () => once(steps), signal)
   if (header.finding !== undefined) return { trial: await run(plan), one: whole }
   const { trial, kept, leftOut } = await tryWhatBothHave(plan, opened.sides, run)
   return { trial, one: withSteps(whole, trial.evidence.plan, { kept, leftOut }) }

@@ -119,6 +119,7 @@ async function replayAll(
   looking: ReplayLooking,
 ): Promise<readonly CaseTrial[]> {
   const trials: CaseTrial[] = []
+  const isOnce = looking.step || looking.keep
   const { nextScope } = run.investigation.settings
   const needs = cases.map(({ loaded }) => loaded.needs)
   const unmet = await needsOf(needs, run.opened.sides, nextScope)
@@ -138,7 +139,11 @@ async function replayAll(
     const skipAccepted = (trial: Trial) => behindAccepted(trial, changesSearch(run))
     const place = { run, index, watches, behindAccepted: hasAccepted ? skipAccepted : undefined }
     try {
-      const { events, one: asJudged, trial } = await replayCase(one, { ...place, isNamed: true })
+      const {
+        events,
+        one: asJudged,
+        trial,
+      } = await replayCase(one, { ...place, isNamed: true, isOnce })
       for (const event of events) run.record.emit(event)
       trials.push([asJudged, trial, events])
       if (watched.kept.size > 0) await showKept(one, watched, { ...run, ...looking })

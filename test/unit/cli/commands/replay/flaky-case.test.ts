@@ -1,0 +1,66 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { parseCase } from '../../../../../src/cases/case-file.js'
+import { corpusCheck } from '../../../../../src/cli/commands/corpus/corpus-check.js'
+import { knownAdd } from '../../../../../src/cli/commands/known/known-add.js'
+import { knownCheck } from '../../../../../src/cli/commands/known/known-check.js'
+import { replay } from '../../../../../src/cli/commands/replay/replay.js'
+import { printedBy } from '../../../../promises/stored.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'goldeneye-flaky-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))
+
+const out = join(folder, 'reports')
+/** The mutant draws from a fixed seed, so each new lab has its wrong answers in the same places. */
+const FAULTY = 'lab:nodes=1,mutant=value-wrong-at-times'
+const flags = { out, subject: FAULTY, reduceBudget: '0s', reporter: 'console,json' }
+
+function caseWith(name: string, header: string): string {
+  const file = join(folder, `${name}.case.sql`)
+  writeFileSync(file, `-- goldeneye case 1\n${header}\nSELECT 7 AS v;\n`)
+  return file
+}
+
+test('a case that agrees in one run differs when it is repeated, and so does the case of its finding', async () => {
+  const replayed = (file: string, subject = FAULTY) =>
+    printedBy(() => replay([file], { ...flags, subject, known: false }))
+  expect((await replayed(caseWith('once', ''))).code).toBe(0)
+  expect((await replayed(caseWith('often', '-- repeat: 500'))).code).toBe(1)
+  const [{ id, status }] = JSON.parse(
+    readFileSync(join(out, 'latest', 'report.json'), 'utf8'),
+  ).findings
+  const text = readFileSync(join(out, 'latest', 'findings', id, 'case.sql'), 'utf8')
+  expect([status, parseCase(text, id).header.repeat]).toEqual(['flaky', 149])
+
+  const found = join(folder, 'found.case.sql')
+  writeFileSync(found, text)
+  expect((await replayed(found)).code).toBe(1)
+  const mended = await replayed(found, 'duckdb')
+  expect(mended.code).toBe(0)
+  expect(mended.stdout).toContain('agrees now in 149 runs (was value mismatch)')
+})
+
+test('corpus check repeats a case, also beside others', async () => {
+  const files = [caseWith('plain', ''), caseWith('repeated', '-- repeat: 500')]
+  const { code } = await printedBy(() =>
+    corpusCheck(files, { ...flags, known: false, workers: '2' }),
+  )
+  expect(code).toBe(1)
+})
+
+test('a flaky difference is accepted, and is not called stale while its fault is there', async () => {
+  const known = { ...flags, known: join(folder, 'known'), issue: 'URL', reason: '...' }
+  const added = await printedBy(() => knownAdd(caseWith('accepted', '-- repeat: 500'), known))
+  expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('are placeholders')])
+  const { stdout } = await printedBy(() => knownCheck(known))
+  expect(stdout).toContain('still differs')
+})
+
+test.each(['-- repeat: until it fails', '-- repeat: 0', '-- repeat: 3 times'])(
+  '%s stays a comment',
+  (line) => {
+    expect(parseCase(`-- goldeneye case 1\n${line}\nSELECT 1;`, 'x').header).toEqual({})
+  },
+)
