@@ -183,8 +183,11 @@ class CaseReader {
     while (this.at < this.text.length) {
       const token = tokenAt(this.text, this.at)
       const isComment = token.kind === 'comment'
-      const end = isComment ? this.plan.directive(this.text, token, this.placeAt) : undefined
-      if (isComment && isHeader && end === undefined) this.headerLine(token)
+      // It belongs to the header. It is written as a directive because stored files may have any comment.
+      const isRepeat = isComment && readDirective(token.text)?.name === 'repeat'
+      const isOfPlan = isComment && !isRepeat
+      const end = isOfPlan ? this.plan.directive(this.text, token, this.placeAt) : undefined
+      if (isRepeat || (isComment && isHeader && end === undefined)) this.headerLine(token)
       const isBetween = isComment || token.kind === 'whitespace' || token.text === ';'
       if (isBetween) this.at = end ?? this.at + token.text.length
       else this.statement()

@@ -207,7 +207,7 @@ export function printHeader(header: CaseHeader, features: readonly string[]): re
   return [
     ...(facts.length > 0 ? [`-- ${facts.join('   ')}`] : []),
     ...(from ? [`-- from: ${from.workload} seed=${from.seed} index=${from.index}`] : []),
-    ...(repeat ? [`-- repeat: ${repeat}`] : []),
+    ...(repeat ? [`-- @repeat ${repeat}`] : []),
     ...(features.length > 0 ? [`-- features: ${features.join(', ')}`] : []),
     ...(known ? printKnown(known) : []),
   ]
@@ -225,9 +225,8 @@ export interface MalformedLine {
 export function readHeaderLine(comment: string): HeaderLine | MalformedLine | undefined {
   const known = readKnownLine(comment)
   if (known) return known
-  // With other words it is a comment, as it was for earlier versions.
-  const [, repeat] = /^--[ \t]*repeat:[ \t]*([1-9]\d{0,8})\s*$/.exec(comment) ?? []
-  if (repeat) return { repeat: Number(repeat) }
+  const { name, value: times = '' } = readDirective(comment) ?? {}
+  if (name === 'repeat') return /^[1-9]\d{0,8}$/.test(times) ? { repeat: Number(times) } : NO_REPEAT
   const found = /^--[ \t]*(finding|oracle|kind|from|features):[ \t]*(.*)$/.exec(comment)
   if (!found) return undefined
   const value = (found[2] ?? '').trim()
@@ -240,6 +239,7 @@ export function readHeaderLine(comment: string): HeaderLine | MalformedLine | un
 }
 
 const MALFORMED: MalformedLine = { write: undefined }
+const NO_REPEAT: MalformedLine = { write: '`-- @repeat 150`, with a whole number from 1' }
 
 function readFacts(text: string): HeaderLine | MalformedLine {
   const pairs = [...text.matchAll(/(finding|oracle|kind):[ \t]*(\S+)/g)]

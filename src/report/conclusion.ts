@@ -217,7 +217,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
 }
 
 export function isUnreadable({ failures }: Pick<CaseTables, 'failures'>): boolean {
-  return failures[0]?.because.startsWith('Parser Error') ?? false
+  return /^Parser Error|^DuckDB's grammar does not take/.test(failures[0]?.because ?? '')
 }
 
 /** Examples: `21 of 40 statements fail`, `1 of 1 statement fails`. */

@@ -35,7 +35,10 @@ function nameOf(placeholder: Placeholder): string {
 export function aboutCase({ header }: Case): string {
   const what = header.kind === undefined ? 'a case' : `${header.kind} mismatch`
   const oracle = header.oracle === undefined ? '' : ` (oracle ${header.oracle})`
-  return `${header.finding === undefined ? '' : `${header.finding}: `}${what}${oracle}`
+  const flaky = header.repeat
+    ? `; it may not show every time: run it up to ${header.repeat} times`
+    : ''
+  return `${header.finding === undefined ? '' : `${header.finding}: `}${what}${oracle}${flaky}`
 }
 
 export function aboutNodes({ sessions }: Plan): string | undefined {

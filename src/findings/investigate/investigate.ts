@@ -15,13 +15,7 @@ import {
 import type { CaseDifference } from '../differences.js'
 import { type FoundMismatch, type MismatchSignature, signatureOf } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
-import {
-  candidateTimeoutMs,
-  countRuns,
-  FLAKY_RUNS,
-  type ReproductionCounts,
-  together,
-} from './confirm.js'
+import { candidateTimeoutMs, countRuns, type ReproductionCounts, together } from './confirm.js'
 import { embedOracleQuery, stillAsks } from './embed-oracle-query.js'
 import { type Finding, findingOf } from './finding.js'
 import { concludeRun } from './investigate-run.js'
@@ -60,8 +54,8 @@ export interface Investigation {
   readonly shrinking?: ShrinkOptions
   /** Called with the current phase in a few words, such as `run again to confirm it`, for people who watch. */
   readonly tell?: (phase: string) => void
-  /** Whether a mismatch that was not seen again gets as many further runs as a flaky one before it is given up. */
-  readonly isPatient?: boolean
+  /** How many further runs a mismatch that was not seen again gets before it is given up. */
+  readonly patientRuns?: number
   /** A fault that comes and goes is known already. Then a flaky case is not reduced, and concurrent clients are not run again. */
   readonly isBriefIfFlaky?: boolean
   /** Whether the run knows the cause of a difference. */
@@ -305,15 +299,15 @@ async function confirmUndisturbed(
   sides: Sides,
   investigation: Investigation,
 ): Promise<ReproductionCounts> {
-  const { disturbances = () => 0, confirm: times, isPatient, signal } = investigation
+  const { disturbances = () => 0, confirm: times, patientRuns, signal } = investigation
   const shouldStop = () => signal.aborted
   for (let series = 1; ; series += 1) {
     const before = disturbances()
     const all = await countRuns(plan, signature, sides, { ...investigation, times })
     const isClear = all.seen === 0 || all.seen === all.of || disturbances() === before
     if (!isClear && series < CONFIRM_SERIES_MAX) continue
-    if (all.seen > 0 || times === 0 || !isPatient) return all
-    const patient = { ...investigation, times: FLAKY_RUNS, shouldStop }
+    if (all.seen > 0 || times === 0 || !patientRuns) return all
+    const patient = { ...investigation, times: patientRuns, shouldStop }
     return together(all, await countRuns(plan, signature, sides, patient))
   }
 }

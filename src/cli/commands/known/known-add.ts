@@ -120,6 +120,8 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
     noteLine(`it accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, also from another fault`)
   if (found.sighting.oracle === OUTAGE_ORACLE)
     noteLine(`whatever statements are running, it accepts that ${shows}`)
+  if (isOfQuery && known.header.repeat)
+    noteLine(`it may be flaky, and at another statement than ${skeleton} it is a new finding`)
   if (said.issue === 'URL' || said.reason === '...')
     noteLine('URL and ... are placeholders: write the issue and the reason into that file')
   if (isExpired(said.expires, today()))

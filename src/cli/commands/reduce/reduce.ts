@@ -6,6 +6,7 @@ import { parseCount, parseDuration } from '../../../config/duration.js'
 import { reportsFolder } from '../../../config/settings.js'
 import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
 import { type FoundMismatch, signatureText } from '../../../findings/identity/signature.js'
+import { FLAKY_RUNS } from '../../../findings/investigate/confirm.js'
 import { type InvestigationResult, investigate } from '../../../findings/investigate/investigate.js'
 import type { ShrinkOptions } from '../../../findings/investigate/shrink.js'
 import { questionIn } from '../../../judge/oracle-query-header.js'
@@ -105,7 +106,7 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
   const result = await investigate(first, loaded.case.header.from, opened.sides, {
     ...investigation,
     confirm: CONFIRM,
-    isPatient: true,
+    patientRuns: Math.max(FLAKY_RUNS, loaded.case.header.repeat ?? 0),
     reduceBudgetMs: request.reduceBudgetMs,
     grammar: duckdbGrammar,
     shrinking: await shrinking(opened, request, kept),

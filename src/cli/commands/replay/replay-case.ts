@@ -105,13 +105,15 @@ async function tryCase(
 }
 
 /** The kind of mismatch that the case once showed, if it is fixed: every oracle that can judge the case agrees now. */
-function mendedBy({ verdicts, evidence }: Trial, { loaded }: NamedCase): string | undefined {
-  const { kind, oracle } = loaded.case.header
+function mendedBy(
+  { verdicts, evidence, runs = 1 }: Trial,
+  { loaded }: NamedCase,
+): string | undefined {
+  const { kind, oracle, repeat = 1 } = loaded.case.header
   const now = verdicts.find((one) => oracle === undefined || one.oracle.name === oracle)
   const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
-  return isClean && !endStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
-    ? kind
-    : undefined
+  const agrees = isClean && !endStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
+  return agrees && runs >= repeat ? kind : undefined
 }
 
 export function finishedEvent(

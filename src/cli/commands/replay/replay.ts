@@ -136,14 +136,10 @@ async function replayAll(
     const watched = watching(one, run, looking)
     const { watches } = watched
     const hasAccepted = looking.isUpgrade && !run.known.isEmpty
-    const skipAccepted = (trial: Trial) => behindAccepted(trial, changesSearch(run))
-    const place = { run, index, watches, behindAccepted: hasAccepted ? skipAccepted : undefined }
+    const skip = (trial: Trial) => behindAccepted(trial, changesSearch(run))
+    const place = { run, index, watches, isOnce, behindAccepted: hasAccepted ? skip : undefined }
     try {
-      const {
-        events,
-        one: asJudged,
-        trial,
-      } = await replayCase(one, { ...place, isNamed: true, isOnce })
+      const { events, one: asJudged, trial } = await replayCase(one, { ...place, isNamed: true })
       for (const event of events) run.record.emit(event)
       trials.push([asJudged, trial, events])
       if (watched.kept.size > 0) await showKept(one, watched, { ...run, ...looking })

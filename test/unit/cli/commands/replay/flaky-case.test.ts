@@ -6,6 +6,7 @@ import { parseCase } from '../../../../../src/cases/case-file.js'
 import { corpusCheck } from '../../../../../src/cli/commands/corpus/corpus-check.js'
 import { knownAdd } from '../../../../../src/cli/commands/known/known-add.js'
 import { knownCheck } from '../../../../../src/cli/commands/known/known-check.js'
+import { reduce } from '../../../../../src/cli/commands/reduce/reduce.js'
 import { replay } from '../../../../../src/cli/commands/replay/replay.js'
 import { printedBy } from '../../../../promises/stored.js'
 
@@ -27,7 +28,7 @@ test('a case that agrees in one run differs when it is repeated, and so does the
   const replayed = (file: string, subject = FAULTY) =>
     printedBy(() => replay([file], { ...flags, subject, known: false }))
   expect((await replayed(caseWith('once', ''))).code).toBe(0)
-  expect((await replayed(caseWith('often', '-- repeat: 500'))).code).toBe(1)
+  expect((await replayed(caseWith('often', '-- @repeat 500'))).code).toBe(1)
   const [{ id, status }] = JSON.parse(
     readFileSync(join(out, 'latest', 'report.json'), 'utf8'),
   ).findings
@@ -43,7 +44,7 @@ test('a case that agrees in one run differs when it is repeated, and so does the
 })
 
 test('corpus check repeats a case, also beside others', async () => {
-  const files = [caseWith('plain', ''), caseWith('repeated', '-- repeat: 500')]
+  const files = [caseWith('plain', ''), caseWith('repeated', '-- @repeat 500')]
   const { code } = await printedBy(() =>
     corpusCheck(files, { ...flags, known: false, workers: '2' }),
   )
@@ -52,15 +53,25 @@ test('corpus check repeats a case, also beside others', async () => {
 
 test('a flaky difference is accepted, and is not called stale while its fault is there', async () => {
   const known = { ...flags, known: join(folder, 'known'), issue: 'URL', reason: '...' }
-  const added = await printedBy(() => knownAdd(caseWith('accepted', '-- repeat: 500'), known))
+  const added = await printedBy(() => knownAdd(caseWith('accepted', '-- @repeat 500'), known))
   expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('are placeholders')])
   const { stdout } = await printedBy(() => knownCheck(known))
   expect(stdout).toContain('still differs')
 })
 
-test.each(['-- repeat: until it fails', '-- repeat: 0', '-- repeat: 3 times'])(
-  '%s stays a comment',
-  (line) => {
-    expect(parseCase(`-- goldeneye case 1\n${line}\nSELECT 1;`, 'x').header).toEqual({})
-  },
-)
+test('reduce gives a repeated case as many runs to show again', async () => {
+  const file = caseWith('reduced', '-- @repeat 200')
+  const { code, stdout } = await printedBy(() =>
+    reduce(file, { ...flags, reduceBudget: '1h', maxExecutions: '1' }),
+  )
+  expect([code, stdout]).toEqual([1, expect.stringContaining('-- @repeat 149')])
+})
+
+test.each(['0', '1,000', '3 times', ''])('@repeat %s is refused', (value) => {
+  const text = `-- goldeneye case 1\n-- @repeat ${value}\nSELECT 1;`
+  expect(() => parseCase(text, 'x')).toThrow('x:2: this header line is malformed')
+})
+
+test('a comment of a stored file that begins with "repeat:" stays a comment', () => {
+  expect(parseCase('-- goldeneye case 1\n-- repeat: 3\nSELECT 1;', 'x').header).toEqual({})
+})
