@@ -14,6 +14,13 @@ export const EXIT = {
   terminated: 143,
 } as const
 
+/** A command has stopped and cleaned up after Ctrl-C or SIGTERM. The user was told so when the signal came. */
+export class StoppedBySignal extends Error {
+  constructor(readonly exitCode: number) {
+    super('stopped by a signal')
+  }
+}
+
 /** Prints what went wrong in one sentence, and what to do next. Gives the exit code. `command`: such as `goldeneye run`. */
 export function explain(
   error: unknown,
@@ -24,6 +31,7 @@ export function explain(
   const mask = createMasker([process.env.PGPASSWORD ?? ''])
   const write = (text: string) => print(mask(text))
   if (error instanceof CommanderError && error.exitCode === 0) return EXIT.agree // --help or --version.
+  if (error instanceof StoppedBySignal) return error.exitCode
   const mistake = error instanceof CommanderError ? mistakeOf(error, command) : error
   if (mistake instanceof UsageError) {
     write(twoLines(mistake.message, mistake.hint))

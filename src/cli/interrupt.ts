@@ -1,6 +1,8 @@
-import { setMaxListeners } from 'node:events'
+import { once, setMaxListeners } from 'node:events'
+import { setTimeout as pause } from 'node:timers/promises'
+import { Interrupted } from '../model/errors.js'
 import type { StopReason } from '../report/conclusion.js'
-import { EXIT } from './exit.js'
+import { EXIT, StoppedBySignal } from './exit.js'
 import { noteLine } from './output/lines.js'
 
 /** The first Ctrl-C or SIGTERM asks to stop, so that everything is written; the second ends the process at once. */
@@ -29,6 +31,12 @@ export class Interrupt {
     return { kind: 'interrupted', signal }
   }
 
+  /** Waits for the first signal, at most for `ms`. */
+  async wait(ms?: number): Promise<void> {
+    if (ms !== undefined) await pause(ms, undefined, { signal: this.signal }).catch(() => undefined)
+    else if (!this.signal.aborted) await once(this.signal, 'abort')
+  }
+
   close(): void {
     process.off('SIGINT', this.onInterrupt)
     process.off('SIGTERM', this.onTerminate)
@@ -41,4 +49,19 @@ export class Interrupt {
     noteLine(`${this.how}; once more ends at once, and ${after}`)
     this.controller.abort()
   }
+}
+
+/** For a command that writes no report. After a signal, `work` is left to clean up, and StoppedBySignal is thrown. */
+export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const interrupt = new Interrupt()
+  const { signal } = interrupt
+  try {
+    const result = await work(signal)
+    if (!signal.aborted) return result
+  } catch (error) {
+    if (!signal.aborted || !(error === signal.reason || error instanceof Interrupted)) throw error
+  } finally {
+    interrupt.close()
+  }
+  throw new StoppedBySignal(interrupt.exitCode ?? EXIT.interrupted)
 }

@@ -1,7 +1,17 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { eventsOf, newPlace, type Place, runFolder, start, until, untilCases } from './cli.js'
+import { startServer } from '../unit/targets/lab-server.js'
+import {
+  eventsOf,
+  goldeneye,
+  newPlace,
+  type Place,
+  runFolder,
+  start,
+  until,
+  untilCases,
+} from './cli.js'
 import { descendants, duckdbChildren, labNodes, untilGone } from './processes.js'
 
 const ON_ITSELF = ['--subject', 'duckdb']
@@ -55,6 +65,33 @@ test('SIGINT while the lab starts', async () => {
   expect(stderr).not.toMatch(/\n\s+at /)
   await untilGone(nodes)
   expect(readdirSync(place.temporary)).toEqual([])
+})
+
+const REPEATED = `-- goldeneye case 1
+-- known: https://example.com/1
+-- reason: it is flaky
+-- match: kind=value skeleton="SELECT INTEGER"
+-- @repeat 1000000
+CREATE TABLE t AS SELECT count(*) AS n FROM range(1000000);
+`
+
+test.each([
+  'known check --known known',
+  'known add known/a.case.sql --known other --issue https://example.com/1 --reason flaky',
+  'export known/a.case.sql --format issue',
+])('SIGINT in `%s` leaves nothing on the endpoint', async (line) => {
+  const place = newPlace()
+  mkdirSync(join(place.folder, 'known'))
+  writeFileSync(join(place.folder, 'known', 'a.case.sql'), REPEATED)
+  const subject = ['--subject', `postgres://u@127.0.0.1:${(await startServer()).port}/lab`]
+  const running = start(place, [...line.split(' '), ...subject])
+  await until(running, () => isSent(place) || undefined)
+  running.kill('SIGINT')
+  const { code, stdout, stderr } = await running.ended
+  expect(stderr).toMatch(/^[^\n]*once more ends at once[^\n]*\n$/)
+  expect([code, stdout]).toEqual([130, ''])
+  const left = await goldeneye(place, ['clean', '--dry-run', ...subject])
+  expect([left.code, left.stdout]).toEqual([0, expect.stringMatching(/^nothing on /)])
 })
 
 test('a second SIGINT ends at once, also in the middle of a statement', async () => {

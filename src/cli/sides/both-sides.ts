@@ -4,6 +4,7 @@ import type { Case } from '../../model/case.js'
 import type { Oracle } from '../../model/verdict.js'
 import { repeatCase } from '../../trial/repeat.js'
 import { type Trial, tryPlan } from '../../trial/trial.js'
+import { interruptible } from '../interrupt.js'
 import { noteLine } from '../output/lines.js'
 import { allOracles, allPrograms } from '../registry.js'
 import { clock, nextScope } from '../surroundings.js'
@@ -23,34 +24,36 @@ export interface BothSidesOptions extends SideSpecs {
   readonly timeoutMs: number
   readonly isQuiet?: boolean
   readonly oracles?: readonly Oracle[]
-  readonly signal?: AbortSignal
 }
 
 const CONFIRM = 2
 
-export async function withBothSides<T>(
+/** Closes the sides also after Ctrl-C, so that nothing stays on an endpoint. Then it throws StoppedBySignal. */
+export function withBothSides<T>(
   options: BothSidesOptions,
   work: (both: BothSides) => Promise<T>,
 ): Promise<T> {
-  const { timeoutMs, signal = new AbortController().signal } = options
+  const { timeoutMs } = options
   const say = (text: string) => void (options.isQuiet || noteLine(text))
-  const opened = await openRestartedSides(options, ({ detail }) => say(detail), signal)
-  try {
-    const { sides, perturbed, disturbances } = opened
-    const settings = { timeoutMs, nowNs: clock.nowNs, nextScope, programs: allPrograms() }
-    const oracles = supportedOracles(options.oracles ?? allOracles(), sides, (event) => {
-      if (event.type === 'incident') say(event.detail)
-    })
-    const investigation: Investigation = {
-      ...{ settings, oracles, signal, perturbed, disturbances },
-      confirm: CONFIRM,
-      reduceBudgetMs: 0,
-      nowMs: clock.nowMs,
+  return interruptible(async (signal) => {
+    const opened = await openRestartedSides(options, ({ detail }) => say(detail), signal)
+    try {
+      const { sides, perturbed, disturbances } = opened
+      const settings = { timeoutMs, nowNs: clock.nowNs, nextScope, programs: allPrograms() }
+      const oracles = supportedOracles(options.oracles ?? allOracles(), sides, (event) => {
+        if (event.type === 'incident') say(event.detail)
+      })
+      const investigation: Investigation = {
+        ...{ settings, oracles, signal, perturbed, disturbances },
+        confirm: CONFIRM,
+        reduceBudgetMs: 0,
+        nowMs: clock.nowMs,
+      }
+      const tryCase = (whole: Case) =>
+        repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal)
+      return await work({ opened, investigation, tryCase })
+    } finally {
+      await opened.close()
     }
-    const tryCase = (whole: Case) =>
-      repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal)
-    return await work({ opened, investigation, tryCase })
-  } finally {
-    await opened.close()
-  }
+  })
 }

@@ -8,7 +8,7 @@ import { UsageError } from '../../../model/errors.js'
 import { plural } from '../../../report/numbers.js'
 import { Dialogue } from '../../dialogue.js'
 import { EXIT } from '../../exit.js'
-import { Interrupt } from '../../interrupt.js'
+import { interruptible } from '../../interrupt.js'
 import { noteLine } from '../../output/lines.js'
 import { CORPUS } from '../corpus/corpus-folder.js'
 import type { GivenFlags } from '../flags.js'
@@ -33,28 +33,24 @@ interface RunningTask extends MinimizeTask {
   readonly signal: AbortSignal
 }
 
-async function observing(
+function observing(
   files: readonly MinimizedFile[],
   task: MinimizeTask,
   conclude: (observed: ObservedCorpus, signal: AbortSignal) => Promise<void>,
 ): Promise<number> {
-  const interrupt = new Interrupt()
-  const { signal } = interrupt
-  try {
-    return await withObserved(files, { ...task, signal }, async (observed) => {
+  return interruptible((signal) =>
+    withObserved(files, { ...task, signal }, async (observed) => {
       if (signal.aborted) {
         noteLine(
           'nothing was changed; what was observed is in the index, and the same command goes on there',
         )
-        return interrupt.exitCode ?? EXIT.interrupted
+        return EXIT.interrupted
       }
       for (const { error } of observed.broken) noteLine(`${error.message}\n  next: ${error.hint}`)
       await conclude(observed, signal)
       return observed.broken.length > 0 ? EXIT.inconclusive : EXIT.agree
-    })
-  } finally {
-    interrupt.close()
-  }
+    }),
+  )
 }
 
 function minimize(task: MinimizeTask): Promise<number> {

@@ -6,7 +6,7 @@ import { ProbeSession } from '../../../probe/session.js'
 import { terminalOf } from '../../../report/console/terminal.js'
 import { createMasker } from '../../../report/mask.js'
 import { EXIT } from '../../exit.js'
-import { Interrupt } from '../../interrupt.js'
+import { interruptible } from '../../interrupt.js'
 import { refuseToOverwrite, writeNewFile } from '../../new-files.js'
 import { writeOwn } from '../../output/guard.js'
 import { noteLine } from '../../output/lines.js'
@@ -27,11 +27,14 @@ export interface Probe {
   write(flag: 'html' | 'json' | 'output', text: () => string): void
 }
 
+type Ask = (opened: Probe) => Promise<number>
+
 /** Opens standalone DuckDB and the endpoint for `ask`, which gives the exit code. Throws UsageError and TargetLost. */
-export async function probe(
-  flags: GivenFlags,
-  ask: (opened: Probe) => Promise<number>,
-): Promise<number> {
+export function probe(flags: GivenFlags, ask: Ask): Promise<number> {
+  return interruptible((signal) => openedFor(ask, flags, signal))
+}
+
+async function openedFor(ask: Ask, flags: GivenFlags, signal: AbortSignal): Promise<number> {
   const { config: _, ...specs } = resolveSides({ ...flags, reference: 'duckdb' })
   const files = (['html', 'json', 'output'] as const).flatMap((name) => {
     const path = flags[name]
@@ -39,7 +42,6 @@ export async function probe(
   })
   const isForced = flags.force === true
   refuseToOverwrite(files, isForced)
-  const interrupt = new Interrupt()
   const sessions: ProbeSession[] = []
   const opened = await openSides(specs, ({ target, detail }) => noteLine(`${target}: ${detail}`))
   try {
@@ -48,11 +50,11 @@ export async function probe(
       sessions.push(await ProbeSession.open(target, nextScope()))
     const [reference, subject] = sessions as [ProbeSession, ProbeSession]
     const mask = createMasker(opened.secrets)
-    const exitCode = await ask({
+    return await ask({
       reference,
       subject,
       profile,
-      signal: interrupt.signal,
+      signal,
       date: new Date(clock.nowMs()).toISOString().slice(0, 10),
       hasColours: terminalOf(process.stdout, process.env).color,
       progress: probeProgress(flags.quiet === true),
@@ -62,13 +64,7 @@ export async function probe(
         if (file) writeNewFile(file, mask(text()), isForced)
       },
     })
-    return interrupt.exitCode ?? exitCode
-  } catch (error) {
-    if (interrupt.exitCode !== undefined && error === interrupt.signal.reason)
-      return interrupt.exitCode
-    throw error
   } finally {
-    interrupt.close()
     try {
       for (const session of sessions) await session.close()
     } finally {

@@ -53,7 +53,9 @@ export async function record(flags: GivenFlags): Promise<number> {
     noteLine(
       `recording to ${path}: connect to ${place} in place of ${endpoints.map(addressOf)}; Ctrl-C ends it`,
     )
-    await untilInterrupted()
+    // Ctrl-C is how a recording ends, and no failure.
+    const interrupt = new Interrupt('\nending the recording')
+    await interrupt.wait().finally(() => interrupt.close())
     await proxy.close()
   } finally {
     file.close()
@@ -66,15 +68,6 @@ export async function record(flags: GivenFlags): Promise<number> {
 function timeForName(): string {
   const time = new Date(clock.nowMs()).toISOString()
   return time.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
-}
-
-/** Ctrl-C is how a recording ends, and no failure. */
-async function untilInterrupted(): Promise<void> {
-  const interrupt = new Interrupt('\nending the recording')
-  await new Promise<void>((resolve) => {
-    interrupt.signal.addEventListener('abort', () => resolve(), { once: true })
-  })
-  interrupt.close()
 }
 
 function summary({ counts }: TraceLog, file: TraceFile, to: string): readonly string[] {

@@ -20,7 +20,6 @@ import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { mismatchOf } from '../../../trial/trial.js'
 import { whyUnreadable } from '../../../trial/unreadable.js'
 import { EXIT } from '../../exit.js'
-import { Interrupt } from '../../interrupt.js'
 import { refuseToOverwrite, writeNewFile } from '../../new-files.js'
 import { oneCase, refuseWithoutSecret } from '../../one-case.js'
 import { writeCaseText } from '../../output/guard.js'
@@ -49,20 +48,13 @@ const EXECUTIONS_MAX = 1_000_000
 
 type ReduceRequest = Awaited<ReturnType<typeof requestOf>>
 
-/** `goldeneye reduce <case>`: prints the smallest case that shows the same. Gives 3 where there is none, 130 if interrupted. */
+/** `goldeneye reduce <case>`: prints the smallest case that shows the same. Gives 3 where there is none. */
 export async function reduce(word: string, flags: GivenFlags): Promise<number> {
   const request = await requestOf(word, flags)
   const { specs, timeoutMs, loaded } = request
   const oracles = pick(allOracles(), flags.oracle ?? questionersOf(loaded.case.plan), 'oracle')
-  const interrupt = new Interrupt()
-  const { signal } = interrupt
-  const options = { ...specs, timeoutMs, oracles, signal, isQuiet: flags.quiet }
-  try {
-    const exitCode = await withBothSides(options, (both) => reduceOn(both, request))
-    return interrupt.exitCode ?? exitCode
-  } finally {
-    interrupt.close()
-  }
+  const options = { ...specs, timeoutMs, oracles, isQuiet: flags.quiet }
+  return withBothSides(options, (both) => reduceOn(both, request))
 }
 
 async function requestOf(word: string, flags: GivenFlags) {

@@ -77,7 +77,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
       noteLine(`warning: whoever can reach ${address.host} also reaches ${there}`)
     noteLine(`connect to ${place} in place of ${there}; Ctrl-C ends it`)
     const { signal } = interrupt
-    await untilOver(forMs, signal)
+    await interrupt.wait(forMs)
     const exitCode = await comparison.end()
     if (proxy.isUsed && !signal.aborted) {
       noteLine(
@@ -92,17 +92,6 @@ export async function shadow(flags: GivenFlags): Promise<number> {
     await comparison.end()
     await folder.close()
   }
-}
-
-async function untilOver(ms: number | undefined, signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return
-  await new Promise<void>((resolve) => {
-    const timer = ms === undefined ? undefined : setTimeout(resolve, ms)
-    signal.addEventListener('abort', () => {
-      clearTimeout(timer)
-      resolve()
-    })
-  })
 }
 
 /** The process that compares. It begins again where it has ended by a fault of goldeneye. */
