@@ -239,7 +239,7 @@ export function readHeaderLine(comment: string): HeaderLine | MalformedLine | un
 }
 
 const MALFORMED: MalformedLine = { write: undefined }
-const NO_REPEAT: MalformedLine = { write: '`-- @repeat 150`, with a whole number from 1' }
+const NO_REPEAT: MalformedLine = { write: '`-- @repeat 149`, with a whole number from 1' }
 
 function readFacts(text: string): HeaderLine | MalformedLine {
   const pairs = [...text.matchAll(/(finding|oracle|kind):[ \t]*(\S+)/g)]

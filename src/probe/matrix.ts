@@ -48,6 +48,6 @@ export async function probeMatrix(
     valuesPerType: values,
     rows,
     unprobed: unprobed(known),
-    ended,
+    ended: ended ?? (signal?.aborted ? 'it was interrupted' : undefined),
   }
 }

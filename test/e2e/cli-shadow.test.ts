@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { startPostgres } from '../postgres/server.js'
@@ -176,4 +178,25 @@ CREATE TRIGGER fill BEFORE INSERT ON b FOR EACH ROW EXECUTE FUNCTION fill()`)
   await expect.poll(both, { timeout: 600_000 }).toEqual([{ n: 3 }])
   running.kill('SIGINT')
   expect((await running.ended).stdout).toMatch(/0 findings.*its disk is full/s)
+})
+
+test('Ctrl-C before the comparison has begun is an interruption, and no bug', async () => {
+  const silent = createServer((socket) => socket.on('error', () => {})).listen(0, '127.0.0.1')
+  await once(silent, 'listening')
+  onTestFinished(() => void silent.close())
+  const isAsked = once(silent, 'connection')
+  const to = `postgres://app@127.0.0.1:${(await startServer()).port}/shop`
+  const copy = `postgres://app@127.0.0.1:${(silent.address() as AddressInfo).port}/copy`
+  const running = start(newPlace(), [
+    'shadow',
+    '--listen',
+    '127.0.0.1:0',
+    '--to',
+    to,
+    '--compare',
+    copy,
+  ])
+  await isAsked
+  running.kill('SIGINT')
+  expect((await running.ended).code).toBe(130)
 })

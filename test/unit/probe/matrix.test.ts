@@ -107,3 +107,16 @@ test('a server that ends leaves the types before it, and the statement at which 
     /Not all was asked: at UUID, type 2 of 3, subject is lost: .*; the last statement was SELECT .* AS UUID/,
   )
 })
+
+test('an interrupted matrix says that not all was asked', async () => {
+  const stop = new AbortController()
+  const options = { ...OPTIONS, types: typesOf('TIME', 'DATE'), onRow: () => stop.abort() }
+  const report = await onServer(new Set(), (subject) =>
+    probeMatrix(
+      { reference: reference(), subject, profile: LAB },
+      { ...options, signal: stop.signal },
+    ),
+  )
+  expect(Object.keys(signs(report))).toEqual(['TIME'])
+  expect(matrixDocument(report).conclusion).toContain('Not all was asked: it was interrupted')
+})

@@ -68,7 +68,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
     const refused = await comparison.begin()
     if (refused !== undefined) {
       await proxy.close()
-      return refused
+      return interrupt.exitCode ?? refused
     }
     open()
     const place = addressOf({ host: address.host, port: proxy.port })
