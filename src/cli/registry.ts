@@ -40,6 +40,8 @@ import { UsageError } from '../model/errors.js'
 import { unknownName } from '../model/nearest.js'
 import type { Oracle } from '../model/verdict.js'
 import type { Workload } from '../model/workload.js'
+import type { TrialSettings } from '../trial/trial.js'
+import { clock, nextScope } from './surroundings.js'
 
 /** Every workload of goldeneye. Only this file knows all workloads and all oracles. */
 export const WORKLOADS: readonly Workload[] = [
@@ -95,8 +97,8 @@ export function allOracles(): readonly Oracle[] {
   return together(ORACLES, additions().oracles, 'oracle')
 }
 
-export function allPrograms(): ClientPrograms {
-  return programsOf(allWorkloads())
+export function trialSettings(timeoutMs: number, signal?: AbortSignal): TrialSettings {
+  return { timeoutMs, signal, nowNs: clock.nowNs, nextScope, programs: programsOf(allWorkloads()) }
 }
 
 function programsOf(workloads: readonly Workload[]): ClientPrograms {

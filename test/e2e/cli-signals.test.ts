@@ -18,10 +18,11 @@ const ON_ITSELF = ['--subject', 'duckdb']
 const REPORTS = ['events.ndjson', 'run.json', 'report.json', 'index.html', 'junit.xml']
 
 /** Runs for minutes on any machine; nothing is to be waited for but its end by force. */
+const ENDLESS =
+  'SELECT count(*) FROM range(100000000) a, range(100000) b WHERE (a.range * b.range) % 7 = 3;'
+
 function writeEndlessCase(place: Place): void {
-  const sql =
-    'SELECT count(*) FROM range(100000000) a, range(100000) b WHERE (a.range * b.range) % 7 = 3;'
-  writeFileSync(join(place.folder, 'endless.sql'), sql)
+  writeFileSync(join(place.folder, 'endless.sql'), ENDLESS)
 }
 
 test.each([
@@ -67,24 +68,23 @@ test('SIGINT while the lab starts', async () => {
   expect(readdirSync(place.temporary)).toEqual([])
 })
 
-const REPEATED = `-- goldeneye case 1
+const ACCEPTED = `-- goldeneye case 1
 -- known: https://example.com/1
 -- reason: it is flaky
 -- match: kind=value skeleton="SELECT INTEGER"
--- @repeat 1000000
-CREATE TABLE t AS SELECT count(*) AS n FROM range(1000000);
+${ENDLESS}
 `
 
 test.each([
   'known check --known known',
   'known add known/a.case.sql --known other --issue https://example.com/1 --reason flaky',
   'export known/a.case.sql --format issue',
-])('SIGINT in `%s` leaves nothing on the endpoint', async (line) => {
+])('SIGINT in `%s` ends the statement, and leaves nothing on the endpoint', async (line) => {
   const place = newPlace()
   mkdirSync(join(place.folder, 'known'))
-  writeFileSync(join(place.folder, 'known', 'a.case.sql'), REPEATED)
+  writeFileSync(join(place.folder, 'known', 'a.case.sql'), ACCEPTED)
   const subject = ['--subject', `postgres://u@127.0.0.1:${(await startServer()).port}/lab`]
-  const running = start(place, [...line.split(' '), ...subject])
+  const running = start(place, [...line.split(' '), ...subject, '--timeout', '1h'])
   await until(running, () => isSent(place) || undefined)
   running.kill('SIGINT')
   const { code, stdout, stderr } = await running.ended

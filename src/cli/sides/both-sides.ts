@@ -6,8 +6,8 @@ import { repeatCase } from '../../trial/repeat.js'
 import { type Trial, tryPlan } from '../../trial/trial.js'
 import { interruptible } from '../interrupt.js'
 import { noteLine } from '../output/lines.js'
-import { allOracles, allPrograms } from '../registry.js'
-import { clock, nextScope } from '../surroundings.js'
+import { allOracles, trialSettings } from '../registry.js'
+import { clock } from '../surroundings.js'
 import { openRestartedSides } from './restarted-sides.js'
 import type { OpenedSides } from './sides.js'
 import { supportedOracles } from './supported.js'
@@ -24,6 +24,8 @@ export interface BothSidesOptions extends SideSpecs {
   readonly timeoutMs: number
   readonly isQuiet?: boolean
   readonly oracles?: readonly Oracle[]
+  /** The work looks at the signal itself, to tell how far it came. Otherwise no step is sent after it. */
+  readonly stopsItself?: boolean
 }
 
 const CONFIRM = 2
@@ -33,13 +35,13 @@ export function withBothSides<T>(
   options: BothSidesOptions,
   work: (both: BothSides) => Promise<T>,
 ): Promise<T> {
-  const { timeoutMs } = options
+  const { timeoutMs, stopsItself } = options
   const say = (text: string) => void (options.isQuiet || noteLine(text))
   return interruptible(async (signal) => {
     const opened = await openRestartedSides(options, ({ detail }) => say(detail), signal)
     try {
       const { sides, perturbed, disturbances } = opened
-      const settings = { timeoutMs, nowNs: clock.nowNs, nextScope, programs: allPrograms() }
+      const settings = trialSettings(timeoutMs, stopsItself ? undefined : signal)
       const oracles = supportedOracles(options.oracles ?? allOracles(), sides, (event) => {
         if (event.type === 'incident') say(event.detail)
       })

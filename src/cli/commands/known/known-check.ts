@@ -193,7 +193,6 @@ async function replayOne(
   const { header, plan } = known.case
   const times = Math.max(header.repeat ?? 1, AGREES_TIMES[plan.clients ? 'clients' : 'steps'])
   for (let time = 1; ; time += 1) {
-    both.investigation.signal.throwIfAborted()
     const last = await lookOnce(known, both, differences)
     if (time === times || last.shows === 'differs') return last
   }

@@ -53,7 +53,7 @@ export async function reduce(word: string, flags: GivenFlags): Promise<number> {
   const request = await requestOf(word, flags)
   const { specs, timeoutMs, loaded } = request
   const oracles = pick(allOracles(), flags.oracle ?? questionersOf(loaded.case.plan), 'oracle')
-  const options = { ...specs, timeoutMs, oracles, isQuiet: flags.quiet }
+  const options = { ...specs, timeoutMs, oracles, isQuiet: flags.quiet, stopsItself: true }
   return withBothSides(options, (both) => reduceOn(both, request))
 }
 

@@ -11,12 +11,12 @@ import { CHECKPOINTS_EVERYWHERE } from '../../../trial/trial.js'
 import { Interrupt } from '../../interrupt.js'
 import { openRecord, type RunRecord, reportersOf } from '../../output/record.js'
 import { whileStarting } from '../../output/starting.js'
-import { allOracles, allPrograms, pick } from '../../registry.js'
+import { allOracles, pick, trialSettings } from '../../registry.js'
 import type { TargetIncident } from '../../sides/opened-side.js'
 import { openRestartedSides } from '../../sides/restarted-sides.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { supportedOracles } from '../../sides/supported.js'
-import { clock, nextScope } from '../../surroundings.js'
+import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { readKnownFolder, startKnown } from '../known/known-folder.js'
 
@@ -121,13 +121,7 @@ function investigationOf(
   { opened, record, interrupt }: Omit<ReplayRun, 'investigation' | 'known'>,
 ): Investigation {
   return {
-    settings: {
-      timeoutMs: search.timeoutMs,
-      checkpointsMax: CHECKPOINTS_EVERYWHERE,
-      nowNs: clock.nowNs,
-      programs: allPrograms(),
-      nextScope,
-    },
+    settings: { ...trialSettings(search.timeoutMs), checkpointsMax: CHECKPOINTS_EVERYWHERE },
     oracles: supportedOracles(oracles, opened.sides, (event) => record.emit(event)),
     confirm: CONFIRM,
     reduceBudgetMs: search.reduceBudgetMs,

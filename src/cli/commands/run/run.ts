@@ -28,10 +28,10 @@ import type { Sides } from '../../../trial/trial.js'
 import { Interrupt } from '../../interrupt.js'
 import { longCases } from '../../output/long-cases.js'
 import { type RunRecord, reportersOf, reportRun } from '../../output/record.js'
-import { allPrograms } from '../../registry.js'
+import { trialSettings } from '../../registry.js'
 import type { LakeRunSides } from '../../sides/lake-run.js'
 import { supportedOracles, supportedWorkloads } from '../../sides/supported.js'
-import { clock, nextScope } from '../../surroundings.js'
+import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
 import { Opening } from './opening.js'
@@ -186,11 +186,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       shard: search.shard,
       before: parts.flags.resumed,
       settings: {
-        timeoutMs: search.timeoutMs,
-        nowNs: clock.nowNs,
-        nextScope,
-        signal: limit.cut,
-        programs: allPrograms(),
+        ...trialSettings(search.timeoutMs, limit.cut),
         watches: longCases((text) => record.within(text)),
       },
       nowMs: clock.nowMs,
