@@ -183,7 +183,7 @@ class CaseReader {
     while (this.at < this.text.length) {
       const token = tokenAt(this.text, this.at)
       const isComment = token.kind === 'comment'
-      // It belongs to the header. It is written as a directive because stored files may have any comment.
+      // `@repeat` is a header line. It has the form of a directive, so that no comment in an older file is taken for it.
       const isRepeat = isComment && readDirective(token.text)?.name === 'repeat'
       const isOfPlan = isComment && !isRepeat
       const end = isOfPlan ? this.plan.directive(this.text, token, this.placeAt) : undefined

@@ -51,7 +51,7 @@ export class Interrupt {
   }
 }
 
-/** For a command that writes no report. After a signal, `work` is left to clean up, and StoppedBySignal is thrown. */
+/** Runs `work` with a signal that Ctrl-C and SIGTERM abort. In that case it waits until `work` has cleaned up, and throws StoppedBySignal. */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const interrupt = new Interrupt()
   const { signal } = interrupt

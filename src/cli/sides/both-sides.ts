@@ -24,7 +24,7 @@ export interface BothSidesOptions extends SideSpecs {
   readonly timeoutMs: number
   readonly isQuiet?: boolean
   readonly oracles?: readonly Oracle[]
-  /** The work looks at the signal itself, to tell how far it came. Otherwise no step is sent after it. */
+  /** After Ctrl-C the running case is finished, and the caller checks the signal. By default the case is cut off. */
   readonly stopsItself?: boolean
 }
 

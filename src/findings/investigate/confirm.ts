@@ -104,8 +104,8 @@ export function attemptsFor({ seen, of }: Odds): number {
 const RAREST = { seen: 1, of: 50 }
 
 /**
- * The number of runs after which a case that may miss its fault counts as mended. The counts overstate how often it shows,
- * because a case is only counted once it has shown. Concurrent clients send so many statements that a few runs do.
+ * How many runs must agree before a flaky case counts as mended. The measured rate is too high, because measuring starts with a
+ * run that differed. A few runs are enough for concurrent clients, because each run sends many statements.
  */
 export function repeatFor({ seen, of }: Odds, plan: Plan): number {
   return attemptsFor(seen < of && !plan.clients ? RAREST : { seen, of: of + 1 })

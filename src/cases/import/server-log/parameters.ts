@@ -1,5 +1,4 @@
 import { endOfQuoted } from '../../../sql/lexer.js'
-
 import { replaceNumbered } from '../../../sql/parameters.js'
 import { untypedLiteral } from '../untyped-value.js'
 

@@ -43,7 +43,7 @@ test('a case that agrees in one run differs when it is repeated, and so does the
   expect(mended.stdout).toContain('agrees now in 149 runs (was value mismatch)')
 })
 
-test('corpus check repeats a case, also beside others', async () => {
+test('corpus check repeats a case while other cases run in parallel', async () => {
   const files = [caseWith('plain', ''), caseWith('repeated', '-- @repeat 500')]
   const { code } = await printedBy(() =>
     corpusCheck(files, { ...flags, known: false, workers: '2' }),
