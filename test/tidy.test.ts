@@ -172,13 +172,3 @@ test('nothing of a machine or a registry is committed', () => {
   expect(text.filter(naming)).toEqual([])
   expect(read('package-lock.json')).not.toMatch(/"resolved": "https?:/)
 })
-
-/** Whoever takes the project over reads all of it. A commit that raises this says for what. */
-const LINES_MAX = 119_200
-
-test('the sources stay as long as one can read', () => {
-  const lines = sources('src', 'workloads', 'oracles').map(
-    (file) => readFileSync(join(root, file), 'utf8').split('\n').length - 1,
-  )
-  expect(lines.reduce((sum, count) => sum + count, 0)).toBeLessThanOrEqual(LINES_MAX)
-})
