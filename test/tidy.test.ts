@@ -10,6 +10,7 @@ const root = resolve(dirname(fileURLToPath(import.meta.url)), '..')
 /** What is in src/ from the lowest layer to the highest. A folder imports itself and the layers below. */
 const LAYERS = [
   ['model'],
+  ['compat'],
   ['files', 'sql', 'types'],
   ['values', 'generate'],
   ['wire'],
