@@ -35,6 +35,8 @@ export interface KnownMatch {
   readonly types?: readonly string[]
   /** How the answers differ (findings/identity/difference-pattern.ts): `DOUBLE: rounded`. */
   readonly shows?: string
+  /** The class of the expected value, such as `BC` (findings/accepted/edge-value.ts). Absent: any value. */
+  readonly edge?: string
   /** Absent: in every format. */
   readonly format?: ValueFormat
   /** At which size rows or the end of a text are lost: `none`, `about 1024 rows`. Absent: at every size. */
