@@ -53,7 +53,7 @@ const DEFINITIONS = new Map<string, Mutant & (ProxyMutant | ClusterMutant)>(
   ),
 )
 
-/** Every mutant, in the order in which `goldeneye list mutants` prints them. One mutant at a time is switched on. */
+/** Every mutant, in the order in which `goldeneye list mutants` prints them. */
 export const MUTANTS: readonly Mutant[] = [...DEFINITIONS.values()].map(
   ({ name, area, summary }) => ({ name, area, summary }),
 )

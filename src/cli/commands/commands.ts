@@ -31,6 +31,9 @@ function optionOf(typed: string, text: FlagText): Option {
   if (usual !== undefined) option.default(usual)
   if (choices) option.choices(choices)
   if (many) option.argParser((value: string, before: readonly string[] = []) => [...before, value])
+  // `--mutant a --mutant b` means `--mutant a+b`.
+  if (option.long === '--mutant')
+    option.argParser((name: string, before?: string) => (before ? `${before}+${name}` : name))
   return option
 }
 

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { parseCount } from '../../config/duration.js'
-import { mutantNamed } from '../../config/mutant.js'
 import { duckdbTarget, LAB_NODES_MAX, parseTargetSpec } from '../../config/target-spec.js'
+import { parseMutants } from '../../faults/stack.js'
 import { UsageError } from '../../model/errors.js'
 import { unknownName } from '../../model/nearest.js'
 import { plural } from '../../report/numbers.js'
@@ -27,7 +27,7 @@ export async function lab(
   switch (action) {
     case 'up': {
       const nodes = parseCount(flags.nodes ?? '3', '--nodes', { min: 1, max: LAB_NODES_MAX })
-      const mutants = flags.mutant === undefined ? [] : [mutantNamed(flags.mutant)]
+      const mutants = flags.mutant === undefined ? [] : parseMutants(flags.mutant)
       const library = flags.duckdb === undefined ? undefined : await libraryNamed(flags.duckdb)
       print(await labUp({ directory: flags.directory, nodes, mutants, library }), flags)
       return 0

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { mutantNamed } from '../../config/mutant.js'
 import type { TargetSpec } from '../../config/target-spec.js'
+import { parseMutants } from '../../faults/stack.js'
 import { TargetLost } from '../../model/errors.js'
 import { type Lab, type LabOptions, startLab } from '../../targets/lab/lab.js'
 import { labControl } from '../../targets/lab/lab-control.js'
@@ -33,7 +33,7 @@ async function started(
   { name, nodes, mutant }: LabSpec,
   where: Pick<LabOptions, 'directory' | 'copies'>,
 ): Promise<Lab> {
-  const mutations = new Set(mutant === undefined ? [] : [mutantNamed(mutant)])
+  const mutations = new Set(mutant === undefined ? [] : parseMutants(mutant))
   try {
     return await startLab({ nodes, ...where, mutations })
   } catch (error) {

@@ -1,27 +1,44 @@
 import type { Socket } from 'node:net'
-import { type MutantName, proxyFault } from '../mutants.js'
+import { proxyFault } from '../mutants.js'
+import { type MutantStack, parseMutants } from '../stack.js'
 import { Conversation, type ConversationOptions } from './conversation.js'
 import type { FaultyServer } from './fault.js'
+import { Loopback } from './loopback.js'
 
-/** The connections of clients to one server with a fault. Whoever makes it has to call `end`. */
+/**
+ * The client connections to one server, through a chain of proxies. Each mutant has its own proxy,
+ * so it tracks the protocol state just as it does alone. The owner must call `end`.
+ */
 export class FaultyConnections {
   private readonly open = new Set<Conversation>()
-  private readonly options: ConversationOptions
+  private readonly links: Loopback[] = []
+  private readonly outermost: ConversationOptions
 
   constructor(
-    mutant: MutantName,
+    stack: MutantStack,
     { connect, ...server }: FaultyServer & Pick<ConversationOptions, 'connect'>,
   ) {
-    this.options = { connect, fault: proxyFault(mutant)(server), cancelled: new Map() }
+    this.outermost = parseMutants(stack)
+      .map((name) => ({ connect, fault: proxyFault(name)(server), cancelled: new Map() }))
+      .reduceRight((inner, outer) => {
+        const link = new Loopback((socket) => this.serve(socket, inner))
+        this.links.push(link)
+        return { ...outer, connect: () => link.connect() }
+      })
   }
 
   accept(client: Socket): void {
-    const conversation = new Conversation(client, this.options)
-    this.open.add(conversation)
-    client.once('close', () => this.open.delete(conversation))
+    this.serve(client, this.outermost)
   }
 
   end(): void {
     for (const conversation of this.open) conversation.end()
+    for (const link of this.links) void link.close()
+  }
+
+  private serve(client: Socket, options: ConversationOptions): void {
+    const conversation = new Conversation(client, options)
+    this.open.add(conversation)
+    client.once('close', () => this.open.delete(conversation))
   }
 }

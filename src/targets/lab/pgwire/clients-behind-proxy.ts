@@ -1,8 +1,8 @@
-import { once } from 'node:events'
-import { type AddressInfo, connect, type Server, type Socket } from 'node:net'
-import { clusterFault, type MutantName, type Mutations } from '../../../faults/mutants.js'
+import type { Socket } from 'node:net'
+import { clusterFault, type Mutations } from '../../../faults/mutants.js'
 import { FaultyConnections } from '../../../faults/proxy/faulty-connections.js'
-import { listening } from '../../processes/free-ports.js'
+import { Loopback } from '../../../faults/proxy/loopback.js'
+import type { MutantStack } from '../../../faults/stack.js'
 
 export interface BehindProxyOptions {
   readonly mutations: Mutations
@@ -13,36 +13,33 @@ export interface BehindProxyOptions {
 
 /** The clients of a node, which reach it through a proxy in this process while a mutant is on that needs one. */
 export class ClientsBehindProxy {
-  private readonly faulty = new Map<MutantName, FaultyConnections>()
-  private healthy: Promise<Server> | undefined
+  private readonly faulty = new Map<MutantStack, FaultyConnections>()
+  private healthy: Loopback | undefined
 
   constructor(private readonly options: BehindProxyOptions) {}
 
   accept(client: Socket): void {
     const { mutations, isStandby, accept } = this.options
-    const mutant = [...mutations].find((name) => !clusterFault(name))
-    if (mutant === undefined) {
+    const mutants = [...mutations].filter((name) => !clusterFault(name))
+    if (mutants.length === 0) {
       accept(client)
       return
     }
+    const stack = mutants.join('+') as MutantStack
     const connections =
-      this.faulty.get(mutant) ??
-      new FaultyConnections(mutant, { connect: () => this.connected(), isStandby })
-    this.faulty.set(mutant, connections)
+      this.faulty.get(stack) ??
+      new FaultyConnections(stack, { connect: () => this.connected(), isStandby })
+    this.faulty.set(stack, connections)
     connections.accept(client)
   }
 
   async close(): Promise<void> {
     for (const connections of this.faulty.values()) connections.end()
-    const healthy = await this.healthy
-    if (healthy) await new Promise((resolve) => healthy.close(resolve))
+    await this.healthy?.close()
   }
 
-  private async connected(): Promise<Socket> {
-    this.healthy ??= listening(this.options.accept)
-    const { port } = (await this.healthy).address() as AddressInfo
-    const socket = connect(port, '127.0.0.1')
-    await once(socket, 'connect')
-    return socket
+  private connected(): Promise<Socket> {
+    this.healthy ??= new Loopback(this.options.accept)
+    return this.healthy.connect()
   }
 }
