@@ -1,17 +1,15 @@
 import type { Session, Target } from '../model/target.js'
+import { wrap } from '../model/wrap.js'
 
-export function withSessions(target: Target, change: (session: Session) => Session): Target {
-  return {
-    facts: target.facts,
-    writersWait: target.writersWait,
-    attempt: target.attempt?.bind(target),
-    usage: target.usage?.bind(target),
-    log: target.log,
-    ...(target.keep && { keep: target.keep.bind(target) }),
-    reset: (scope) => target.reset(scope),
-    open: async (node, scope, driver) => change(await target.open(node, scope, driver)),
-    state: (scope) => target.state(scope),
-    clean: (scope) => target.clean(scope),
-    close: () => target.close(),
-  }
+/** Returns a target whose sessions have the members that `change` returns in place of their own. */
+export function withSessions(
+  target: Target,
+  change: (session: Session) => Partial<Session>,
+): Target {
+  return wrap(target, {
+    open: async (...where) => {
+      const session = await target.open(...where)
+      return wrap(session, change(session))
+    },
+  })
 }

@@ -1,8 +1,9 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
 import { type CaseTables, isQuestion, questionsIn } from './case-tables.js'
+import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { TextColour } from './console/paint.js'
-import type { CountedReason, EventOf } from './events.js'
+import type { Claim, CountedReason, EventOf } from './events.js'
 import {
   acceptedWith,
   elsewhereText,
@@ -31,6 +32,7 @@ export const LOOKS: Readonly<
 
 export interface ConclusionFacts extends CaseTables, WithReference {
   readonly findings: readonly FindingSummary[]
+  readonly claims: readonly Claim[]
   readonly open: readonly unknown[]
   /** Mismatches whose case did not finish. */
   readonly unfollowed: readonly unknown[]
@@ -121,7 +123,7 @@ export function verdictOf(exitCode: number): RunVerdict {
 /** With a smaller part of the statements executed, the canary has hardly an answer that it could corrupt. */
 const EXECUTED_MIN = 0.1
 
-function whyInconclusive(evidence: ConclusionFacts) {
+function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined {
   const { lost, canary, notRun } = evidence
   const [first] = lost
   if (first) {
@@ -151,7 +153,10 @@ function whyInconclusive(evidence: ConclusionFacts) {
     const next = 'mend the cases that are named below, or leave them out'
     return { reason: `${plural(unable, 'case')} cannot be run`, next }
   }
-  return whyNothingJudged(evidence)
+  // A command that runs no cases has only the claims in its log as evidence.
+  const hasOnlyClaims = evidence.totals.cases === 0 && evidence.claims.length > 0
+  const unjudged = hasOnlyClaims ? undefined : whyNothingJudged(evidence)
+  return unjudged ?? findMissingEvidence(evidence.claims)
 }
 
 /** A log may begin after its tables were made, and then a script has to make them. */

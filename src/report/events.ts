@@ -391,6 +391,27 @@ const checkpoint = z.object({
   next: z.record(z.string(), count).optional(),
 })
 
+const claimSchema = z.object({
+  /** The statement to verify, such as `the candidate returns the same results`. */
+  what: z.string(),
+  /** What `asked` and `verified` count, in the singular: `result`, `case`. */
+  unit: z.string(),
+  asked: count,
+  /** How many were tested to a definite result, whether right or wrong. */
+  verified: count,
+  /** The share of `asked` that exit code 0 requires. At least one must always be verified. */
+  shareMin: z.number().min(0).max(1).optional(),
+  /** An optional claim is reported, but does not affect the exit code. */
+  isOptional: z.boolean().optional(),
+  /** Why the rest was not verified. */
+  because: z.string().optional(),
+  /** What the user can do about it. */
+  next: z.string().optional(),
+})
+
+/** The counts of events with the same `what` are added up. */
+const claim = claimSchema.extend({ type: z.literal('claim') })
+
 const runFinished = z.object({
   type: z.literal('run-finished'),
   exitCode: count,
@@ -422,6 +443,7 @@ const bodySchema = z.discriminatedUnion('type', [
   knownListed,
   knownMatched,
   checkpoint,
+  claim,
   runFinished,
 ])
 
@@ -465,3 +487,6 @@ export type EventMismatch = z.output<typeof mismatchSchema>
 export type EventStep = z.output<typeof stepSchema>
 export type ClientLoad = z.output<typeof clientLoadSchema>
 export type CountedReason = z.output<typeof counted>
+
+/** What a command was asked to verify, and how much of it was verified. */
+export type Claim = Readonly<z.output<typeof claimSchema>>

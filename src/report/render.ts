@@ -131,6 +131,7 @@ export function reportJson(summary: RunSummary, folder: string) {
       ...(subject ? [{ role: 'subject', ...subject }] : []),
     ],
     verdict: { verdict, exitCode, conclusion, reason, next },
+    claims: summary.claims,
     ...{ totals, oracles, workloads, groups, open, unfollowed, known, ignored },
     ...{ skipped, simplified, clients, loads, notRun, incidents, lost },
     findings: findings.map((one) => ({

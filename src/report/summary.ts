@@ -6,6 +6,7 @@ import { type EventOf, type EventType, factsOf, type RunEvent } from './events.j
 import { casesWithFaults } from './faults.js'
 import { groupFindings } from './findings.js'
 import { knownSummaries } from './known.js'
+import { listClaims } from './run-claims.js'
 import { largestGroups } from './waited.js'
 
 export type RunSummary = Readonly<ReturnType<typeof summarize>>
@@ -20,14 +21,17 @@ export function summarize(events: readonly RunEvent[]) {
     )
   const finish = of(events, 'run-finished').at(-1)
   const waited = largestGroups(of(events, 'clients-waited'))
+  const finished = of(events, 'case-finished')
+  const notRun = unrepeated(of(events, 'case-not-run'))
   const parts = {
-    ...caseTables(of(events, 'case-finished'), waited),
+    claims: listClaims({ stated: of(events, 'claim'), finished, notRun }),
+    ...caseTables(finished, waited),
     waited,
     faults: casesWithFaults(of(events, 'faults-caused'), of(events, 'case-finished')),
     ...groupFindings(events),
     /** Mismatches that did not become a finding and whose case did not finish. */
     unfollowed: unfollowed(events),
-    notRun: unrepeated(of(events, 'case-not-run')),
+    notRun,
     /** Cases that agree now although they showed a mismatch when they were recorded. */
     mended: of(events, 'case-finished').filter((event) => event.mended !== undefined),
     incidents: counted(of(events, 'incident')),

@@ -7,6 +7,7 @@ import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { wordTable } from '../model/word-table.js'
 import { duckdbVersionIn } from '../targets/duckdb/version.js'
 import type { CaseTables } from './case-tables.js'
+import { formatClaim } from './claims.js'
 import type {
   CountedReason,
   EventMismatch,
@@ -195,6 +196,11 @@ export function matteredTexts({ reduced }: FindingSummary, max: number): readonl
 export function targetText(facts: TargetFactsOfRun | undefined): string {
   if (!facts) return 'not reached'
   return visible(`${facts.name} ${facts.version}`.trim())
+}
+
+/** Names the subject of a run, and says how much of each claim was verified. */
+export function formatEvidence({ subject, claims }: RunSummary): readonly string[] {
+  return [`subject ${visible(subject?.name ?? 'not reached')}`, ...claims.map(formatClaim)]
 }
 
 /** The commands that run a finding's case again: from the run's folder, and from anywhere if it fits into a command. */

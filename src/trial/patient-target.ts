@@ -1,5 +1,6 @@
 import { Interrupted, TargetLost } from '../model/errors.js'
 import type { Scope, Session, Target } from '../model/target.js'
+import { type AllMembers, wrap } from '../model/wrap.js'
 import { type Patience, untilBack } from '../targets/until-back.js'
 import { AnswerTimes, isAnswer } from './answer-times.js'
 
@@ -18,7 +19,7 @@ export interface ReconnectPolicy extends Patience {
  * server that the user's command has started) costs a pause and does not end the run. One that stays unreachable for
  * too long is lost, and every further case fails at once.
  */
-export class PatientTarget implements Target {
+export class PatientTarget implements AllMembers<Target> {
   /** Set once the target is lost, with the reason. */
   gone: TargetLost | undefined
   /** Whether a connection was lost since the target was last reached. */
@@ -83,11 +84,13 @@ export class PatientTarget implements Target {
 
   async open(...where: Parameters<Target['open']>) {
     const session = await this.times.asked(this.target.open(...where))
-    return withSend(session, async (statement, limits) => {
-      const reply = await this.times.send(session, statement, limits)
-      if (this.patience.restart && reply.outcomes.some(({ kind }) => kind === 'unknown'))
-        this.isSuspect = true
-      return reply
+    return wrap(session, {
+      send: async (statement, limits) => {
+        const reply = await this.times.send(session, statement, limits)
+        if (this.patience.restart && reply.outcomes.some(({ kind }) => kind === 'unknown'))
+          this.isSuspect = true
+        return reply
+      },
     })
   }
 
@@ -103,7 +106,7 @@ export class PatientTarget implements Target {
       if (made.kind !== 'open') return made
       const send: Session['send'] = (...sent) =>
         this.times.asked(made.session.send(...sent), isAnswer)
-      return { ...made, session: withSend(made.session, send) }
+      return { ...made, session: wrap(made.session, { send }) }
     }
   }
 
@@ -137,16 +140,5 @@ export class PatientTarget implements Target {
 
   close() {
     return this.target.close()
-  }
-}
-
-function withSend(session: Session, send: Session['send']): Session {
-  return {
-    shell: session.shell,
-    node: session.node,
-    send,
-    cancel: () => session.cancel(),
-    cut: () => session.cut?.(),
-    close: () => session.close(),
   }
 }

@@ -48,6 +48,8 @@ export class Redactor {
           skipped: event.skipped?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
           clients: event.clients?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
         }
+      case 'claim':
+        return withoutReason(event)
       case 'clients-waited':
         return { ...event, waits: event.waits.map(withoutReason) }
       case 'faults-caused':

@@ -1,0 +1,48 @@
+import { groupBy } from '../model/group-by.js'
+import { sum } from './case-tables.js'
+import type { Claim } from './events.js'
+import { formatCount, plural } from './numbers.js'
+import { visible } from './visible.js'
+
+/** Why a command is inconclusive, and what the user can do about it. */
+export interface MissingEvidence {
+  readonly reason: string
+  readonly next: string
+}
+
+/** The rule for every command that gives a verdict: exit code 0 requires that this returns undefined. */
+export function findMissingEvidence(claims: readonly Claim[]): MissingEvidence | undefined {
+  const untested = claims.find((claim) => !claim.isOptional && !isTested(claim))
+  if (!untested) return undefined
+  return {
+    reason: `could not verify that ${untested.what} (${formatCounts(untested)})${formatCause(untested)}`,
+    next: untested.next ?? 'fix the cause and run the command again',
+  }
+}
+
+function isTested({ asked, verified, shareMin = 0 }: Claim): boolean {
+  return verified > 0 && verified >= asked * shareMin
+}
+
+/** Adds up claims with the same `what`, and keeps the last explanation. */
+export function mergeClaims(claims: readonly Claim[]): readonly Claim[] {
+  return [...groupBy(claims, ({ what }) => what).values()].map((same) => ({
+    ...(same.findLast(({ because }) => because !== undefined) ?? (same[0] as Claim)),
+    asked: sum(same, ({ asked }) => asked),
+    verified: sum(same, ({ verified }) => verified),
+  }))
+}
+
+/** Example: `checked whether the results are correct: 24 of 26 cases`. */
+export function formatClaim(claim: Claim): string {
+  const cause = claim.verified < claim.asked ? formatCause(claim, '; the rest') : ''
+  return visible(`checked whether ${claim.what}: ${formatCounts(claim)}${cause}`)
+}
+
+function formatCounts({ verified, asked, unit }: Claim): string {
+  return `${formatCount(verified)} of ${plural(asked, unit)}`
+}
+
+function formatCause({ because }: Claim, prefix = ''): string {
+  return because === undefined ? '' : `${prefix}: ${because}`
+}
