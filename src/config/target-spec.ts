@@ -192,13 +192,14 @@ function librarySpec(text: string, flag: string): TargetSpec {
   return { ...spec, name, library }
 }
 
-export const QUACK_ADDRESS = /^quack:(?:\/\/)?(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?$/i
+export const QUACK_ADDRESS =
+  /^quack:(?:\/\/)?(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?(?:\?sslmode=(?:disable|require))?$/i
 
 function quackSpec(address: string, flag: string): QuackSpec {
   if (QUACK_ADDRESS.test(address)) return { kind: 'quack', name: address, address }
   throw new UsageError(
     `${flag} names no server that speaks DuckDB's own protocol`,
-    'write quack:host:port, and export the token as GOLDENEYE_QUACK_TOKEN',
+    'write quack:host:port or quack:host:port?sslmode=disable, and export the token as GOLDENEYE_QUACK_TOKEN',
   )
 }
 
