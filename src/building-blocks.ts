@@ -46,7 +46,13 @@ export {
 } from './judge/answered-writes.js'
 export { compareOutcomes, type OutcomeVerdict } from './judge/compare-outcomes.js'
 export { distinctIgnored } from './judge/define.js'
-export { describeOutcome, describeRow, typeName } from './judge/describe.js'
+export {
+  type Described,
+  describeOutcome,
+  describeRow,
+  rowFacts,
+  typeName,
+} from './judge/describe.js'
 export type { Determined, Ties } from './judge/determined/determine.js'
 export { determinedBy } from './judge/determined/determine.js'
 export { hasOneRow } from './judge/determined/one-row.js'
@@ -75,6 +81,7 @@ export * from './model/error-class.js'
 export * from './model/errors.js'
 export * from './model/history.js'
 export * from './model/known.js'
+export type { Anomaly, MismatchCode, MismatchFacts } from './model/mismatch-code.js'
 export * from './model/node-control.js'
 export * from './model/outcome.js'
 export * from './model/plan.js'

@@ -2,6 +2,7 @@ import {
   type AskedStatement,
   askedIn,
   type ClientEvent,
+  type Described,
   defineOracle,
   type Mismatch,
   verdictOf,
@@ -57,7 +58,11 @@ function goneAtOnce(events: readonly ClientEvent[]): Mismatch | undefined {
     const name = /\$\{(?:db|schema):\w+\}/.exec(sql)?.[0]
     if (name === undefined || there.get(name) !== true) continue
     const summary = `an acknowledged database is not there: ${event.session} at ${sql}`
-    return wrong('state', summary, { reference: `${name} is there`, subject: last.message })
+    return wrong(
+      'state',
+      { code: 'database-missing', summary },
+      { reference: `${name} is there`, subject: last.message },
+    )
   }
   return undefined
 }
@@ -75,7 +80,12 @@ function unexplained(lists: Lists, changes: readonly PlaceChange[]): Mismatch | 
       const last = own.at(-1)
       const by = last ? `, last ${last.makes ? 'made' : 'dropped'} by ${last.session}` : ''
       const summary = `${what}: ${name} in the list of ${session}${by}`
-      return wrong('state', summary, { reference: `${name} ${right}`, subject: `${name} ${said}` })
+      const code = list.has(name) ? 'database-unexpected' : 'database-missing'
+      return wrong(
+        'state',
+        { code, summary },
+        { reference: `${name} ${right}`, subject: `${name} ${said}` },
+      )
     }
   }
   return undefined
@@ -100,10 +110,14 @@ function apart(lists: Lists): Mismatch | undefined {
     if (only.every(({ length }) => length === 0)) continue
     const [left, right] = only.map((names) => names.slice(0, SHOWN_MAX).join(', ') || 'no more')
     const summary = `nodes list different databases: those of ${first[0]} and ${other[0]}`
-    return wrong('nodes', summary, {
-      reference: `only ${first[0]}: ${left}`,
-      subject: `only ${other[0]}: ${right}`,
-    })
+    return wrong(
+      'nodes',
+      { code: 'database-lists-diverge', summary },
+      {
+        reference: `only ${first[0]}: ${left}`,
+        subject: `only ${other[0]}: ${right}`,
+      },
+    )
   }
   return undefined
 }
@@ -114,8 +128,8 @@ function without(names: ReadonlySet<string>, others: ReadonlySet<string>): reado
 
 function wrong(
   mismatch: Mismatch['mismatch'],
-  summary: string,
+  described: Described,
   sides: Pick<Mismatch, 'reference' | 'subject'>,
 ): Mismatch {
-  return { kind: 'mismatch', mismatch, stepIndex: undefined, summary, ...sides, ignored: [] }
+  return { kind: 'mismatch', mismatch, stepIndex: undefined, ...described, ...sides, ignored: [] }
 }

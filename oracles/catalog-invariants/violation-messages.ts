@@ -47,11 +47,14 @@ export function broken(
   const rows = [...new Set(alike.map(rowText))]
   const { says = 'a sound catalog', why = 'nobody knows' } = BY_ID.get(invariant) ?? {}
   const more = rows.length > SHOWN_MAX ? [`and ${rows.length - SHOWN_MAX} rows more`] : []
+  const detail = `${says}; seen ${placeText(plan, first)}`
   return {
     kind: 'mismatch',
     mismatch: 'invariant',
     stepIndex: stepOf(plan, after),
-    summary: `${invariant} does not hold: ${says}; seen ${placeText(plan, first)}`,
+    code: 'catalog-invariant',
+    facts: { variant: invariant, detail },
+    summary: `${invariant} does not hold: ${detail}`,
     reference: `${invariant} holds: no row\n${why}`,
     subject: [`${invariant} does not hold`, ...rows.slice(0, SHOWN_MAX), ...more].join('\n'),
     ignored,
@@ -67,6 +70,8 @@ export function tableMissing(
     kind: 'mismatch',
     mismatch: 'invariant',
     stepIndex: stepOf(plan, check.after),
+    code: 'catalog-table-missing',
+    facts: { detail: placeText(plan, check) },
     summary: `a table of the catalog is missing: seen ${placeText(plan, check)}`,
     reference: 'every table of the catalog is there',
     subject: outcome?.kind === 'error' ? outcome.message : 'no answer',

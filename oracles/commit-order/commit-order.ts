@@ -112,7 +112,8 @@ function closingOf({ concurrent: { positions } }: Run): number {
 
 function named(mismatch: Mismatch, at: number, attempts: readonly Attempt[]): Mismatch {
   const writer = attempts.find(({ write, end }) => write?.position === at && end !== 'failed')
-  const who = writer ? ` (${writer.what} ${writer.write?.key} by ${writer.session})` : ''
-  const summary = `at snapshot ${at}${who} it parts from its serial replay: ${mismatch.summary}`
-  return { ...mismatch, summary }
+  const who = writer && `${writer.what} ${writer.write?.key} by ${writer.session}`
+  const summary = `at snapshot ${at}${who ? ` (${who})` : ''} it parts from its serial replay: ${mismatch.summary}`
+  const divergence = { snapshot: at, writer: who, summary: mismatch.summary }
+  return { ...mismatch, summary, facts: { ...mismatch.facts, divergence } }
 }

@@ -1,21 +1,37 @@
-import type { Mismatch, MismatchKind, OrderFault, StaleRead } from '../../src/building-blocks.js'
+import type {
+  Mismatch,
+  MismatchCode,
+  MismatchKind,
+  OrderFault,
+  StaleRead,
+} from '../../src/building-blocks.js'
 
-export type MismatchWording = Pick<Mismatch, 'mismatch' | 'summary' | 'reference' | 'subject'>
+export type MismatchWording = Pick<
+  Mismatch,
+  'mismatch' | 'code' | 'summary' | 'reference' | 'subject'
+>
 
-const KINDS: Readonly<Partial<Record<OrderFault['kind'], MismatchKind>>> = {
-  lost: 'lost-commit',
-  moved: 'lost-commit',
-  vanished: 'lost-commit',
-  twice: 'double-commit',
-  'same-position': 'double-commit',
-  failed: 'stray-commit',
-}
+const KINDS: Readonly<Partial<Record<OrderFault['kind'], readonly [MismatchKind, MismatchCode]>>> =
+  {
+    lost: ['lost-commit', 'lost-write'],
+    moved: ['lost-commit', 'moved-commit'],
+    vanished: ['lost-commit', 'vanished-write'],
+    twice: ['double-commit', 'duplicate-write'],
+    'same-position': ['double-commit', 'duplicate-snapshot'],
+    failed: ['stray-commit', 'rejected-write-visible'],
+  }
 
 /** Turns a fault of the endpoint into a mismatch. `reference` says what the endpoint had promised. */
 export function faultAsMismatch(fault: OrderFault, told: string): MismatchWording {
   const [summary, promised] = sentences(fault)
-  const mismatch = KINDS[fault.kind] ?? 'order'
-  return { mismatch, summary, reference: promised, subject: `${summary} (as ${told} is told)` }
+  const [mismatch, code] = KINDS[fault.kind] ?? ['order', 'broken-commit-order']
+  return {
+    mismatch,
+    code,
+    summary,
+    reference: promised,
+    subject: `${summary} (as ${told} is told)`,
+  }
 }
 
 export function whyNoOrder(fault: OrderFault): string {
@@ -90,6 +106,7 @@ export function staleAsMismatch({ attempt, newest }: StaleRead, count: number): 
   const more = count > 1 ? `; ${count} transactions were` : ''
   return {
     mismatch: 'stale-read',
+    code: 'stale-read',
     summary: `${session} was shown snapshot ${position} after snapshot ${newest.position} was acknowledged${more}`,
     reference: `snapshot ${newest.position} (${newest.key}) or a later one`,
     subject: `snapshot ${position}`,

@@ -20,7 +20,7 @@ const columns: Rule = {
     if (isUnsure(ctes, from, condition, ...items)) return undefined
     return questionAbout({ ...query, items })
   },
-  wrongIn: anyRow('a query has other rows when its constants are columns'),
+  wrongIn: anyRow('constant-folding', 'a query has other rows when its constants are columns'),
 }
 
 function questionAbout({ ctes, items, from, condition }: QueryParts): string | undefined {

@@ -166,13 +166,18 @@ function crashIn(answers: readonly Outcome[]): (Contradiction & { isCrash: true 
   // A process that had ended before has not got this question.
   if (!hasEnded || last.detail.startsWith('earlier,')) return undefined
   const summary = 'a question about this query ends the process'
-  return { summary, details: describeOutcome(last), isCrash: true }
+  return { code: 'process-died', summary, details: describeOutcome(last), isCrash: true }
 }
 
-function mismatchOf({ steps }: Plan, { check, summary, details, isCrash }: Wrong): Mismatch {
+function mismatchOf(
+  { steps }: Plan,
+  { check, code, facts, summary, details, isCrash }: Wrong,
+): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: isCrash ? 'crash' : 'invariant',
+    code,
+    facts,
     stepIndex: check.after < steps.length ? check.after : undefined,
     summary,
     reference: 'no rows',

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../src/building-blocks.js'
+import type { Described, MismatchCode, Outcome } from '../../src/building-blocks.js'
 import type { QueryParts } from './query-parts.js'
 
 export interface AskedQuery {
@@ -20,9 +20,7 @@ export interface Rule {
   readonly wrongIn: (answers: readonly Outcome[], question: string) => Contradiction | undefined
 }
 
-export interface Contradiction {
-  /** What does not fit together. What follows a colon, and all numbers, do not make another finding. */
-  readonly summary: string
+export interface Contradiction extends Described {
   readonly details: string
 }
 
@@ -38,12 +36,12 @@ export function unlessFitting(ctes: string, values: readonly string[], wrong: st
 }
 
 /** For questions whose answer has a row only where something is wrong. */
-export function anyRow(summary: string): Rule['wrongIn'] {
+export function anyRow(code: MismatchCode, summary: string): Rule['wrongIn'] {
   return (answers) => {
     const last = answers.at(-1)
     const row = last?.kind === 'rows' ? last.rows.at(-1) : undefined
     if (last?.kind !== 'rows' || !row) return undefined
     const details = last.columns.map(({ name }, at) => `${name}: ${row[at] ?? 'NULL'}`).join(', ')
-    return { summary, details }
+    return { code, summary, details }
   }
 }

@@ -195,6 +195,7 @@ function missingAnswers({ outcomes: right }: StepRecord, subject: StepRecord) {
   return {
     kind: 'mismatch',
     mismatch: 'outcome',
+    code: 'missing-results',
     summary: `of ${right.length} statements in one text only ${outcomes.length} ${outcomes.length === 1 ? 'is' : 'are'} answered`,
     reference: right.map(describeOutcome).join('; '),
     subject: outcomes.map(describeOutcome).join('; '),
@@ -225,6 +226,7 @@ function cutByCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict |
     kind: 'mismatch',
     mismatch: 'outcome',
     stepIndex,
+    code: 'truncated-by-cancel',
     summary: 'a cancelled query ends as if it were complete, and its answer is not the whole one',
     reference: describeOutcome(reference.outcomes.at(-1)),
     subject: describeOutcome(answer),
@@ -303,6 +305,8 @@ function compareStatus(
   return {
     kind: 'mismatch',
     mismatch: 'status',
+    code: 'wrong-status',
+    facts: { expected: STATUS[left], actual: STATUS[right] },
     stepIndex: reference.stepIndex,
     summary: `the transaction is ${STATUS[right]}, where it should be ${STATUS[left]}`,
     reference: `${left} (${STATUS[left]})`,

@@ -26,7 +26,9 @@ function judge({ subject }: Evidence): Verdict {
       kind: 'mismatch',
       mismatch: failure.kind === 'unknown' ? 'crash' : 'invariant',
       stepIndex,
-      // Part of the finding's name, so that each bug of DuckDB has one of its own.
+      code: 'internal-error',
+      // The message is part of the finding's id, so that each DuckDB bug has its own.
+      facts: { detail: saidBy(failure) },
       summary: `an internal error, ${saidBy(failure)}`,
       reference: 'any other answer',
       subject: describeOutcome(failure),

@@ -51,6 +51,8 @@ function leakOf(what: string, series: readonly MeasuredLevel[]): Mismatch | unde
   return {
     kind: 'mismatch',
     mismatch: 'leak',
+    code: 'resource-leak',
+    facts: { variant: what },
     stepIndex: undefined,
     summary: `${what} grow each time that sessions come and leave`,
     reference: `${what}: ${first}, and the same whenever the sessions have left`,

@@ -134,6 +134,8 @@ function mismatchOf([worst, ...others]: readonly Stall[], alone: AloneTimes): re
     {
       kind: 'mismatch',
       mismatch: 'stall',
+      code: 'stall',
+      facts: { name: wait.what },
       stepIndex: undefined,
       summary: `${wait.what} stalls: ${wait.session} waited ${seconds(wait.ms)} s, and ${others.length} other waits are like it`,
       reference: `${wait.what} with ${FEW} sessions: ${right}`,

@@ -22,17 +22,21 @@ export const where: Rule = {
     const wrong = 'every_row <> true_rows + false_rows + null_rows OR true_rows <> found_true'
     return unlessFitting(ctes, values, wrong)
   },
-  wrongIn: (answers, question) => {
+  wrongIn: (answers) => {
     const last = answers.at(-1)
     const row = last?.kind === 'rows' ? last.rows.at(-1) : undefined
     if (!row) return undefined
     const [all, whenTrue, whenFalse, whenNull, found] = row
     const parts = `true for ${whenTrue}, false for ${whenFalse} and NULL for ${whenNull} of ${all} rows`
     const isWhole = Number(all) === Number(whenTrue) + Number(whenFalse) + Number(whenNull)
-    const summary = isWhole
-      ? `a filter keeps ${whenTrue} rows, and its condition is true for ${found}`
-      : `the condition of a query is ${parts}`
-    return { ...anyRow('')(answers, question), summary, details: parts }
+    if (isWhole) {
+      const summary = `a filter keeps ${whenTrue} rows, and its condition is true for ${found}`
+      const facts = { expected: String(found), actual: String(whenTrue) }
+      return { code: 'filter-count', facts, summary, details: parts }
+    }
+    const facts = { counts: [whenTrue, whenFalse, whenNull, all].map(String) }
+    const summary = `the condition of a query is ${parts}`
+    return { code: 'where-partition', facts, summary, details: parts }
   },
 }
 
@@ -45,7 +49,10 @@ export const having: Rule = {
     'the condition of HAVING is true, false or NULL for each group, so these parts are all groups;',
     'and HAVING keeps as many as its condition is true for. This gives a row where that is not so.',
   ],
-  wrongIn: anyRow('the groups that HAVING keeps and leaves out are not all groups'),
+  wrongIn: anyRow(
+    'having-partition',
+    'the groups that HAVING keeps and leaves out are not all groups',
+  ),
   question: ({ parts: query }) => {
     if (!query) return undefined
     const { ctes, from, condition, groupBy, having: own } = query
@@ -78,7 +85,7 @@ export const distinct: Rule = {
     'a condition is true, false or NULL for each row, so the different rows of these parts',
     'are the different rows of the whole. This gives a row where their numbers differ.',
   ],
-  wrongIn: anyRow('the different rows of a query are not those of its parts'),
+  wrongIn: anyRow('distinct-partition', 'the different rows of a query are not those of its parts'),
   question: ({ parts: query }) => {
     if (!query) return undefined
     const { ctes, items, from, condition, groupBy } = query
@@ -130,7 +137,7 @@ export const aggregate: Rule = {
   (SELECT ${both} FROM (${parts.join('\n    UNION ALL ')}) AS each_part) AS parts
 WHERE ${wrong.join('\n  OR ')}`
   },
-  wrongIn: anyRow('an aggregate of all rows is not that of its parts'),
+  wrongIn: anyRow('aggregate-partition', 'an aggregate of all rows is not that of its parts'),
 }
 
 interface Call {

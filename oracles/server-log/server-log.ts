@@ -41,7 +41,8 @@ function mismatchOf({ name, text }: ServerReport, { stepIndex }: StepRecord): Mi
     kind: 'mismatch',
     mismatch: 'server-report',
     stepIndex,
-    // The finding is named by it.
+    code: 'server-report',
+    facts: { variant: name },
     summary: name,
     reference: 'nothing in the log',
     subject: text,

@@ -3,6 +3,7 @@ import {
   askedIn,
   type ClientEvent,
   type ClientStatement,
+  type Described,
   defineOracle,
   describeRow,
   type Mismatch,
@@ -12,9 +13,15 @@ import {
 
 const NEW = 'new session'
 /** By what a session asks when it must have nothing that was set: what is wrong where it has. */
-const BARE: ReadonlyMap<string, string> = new Map([
-  [NEW, 'a new session has what another has set'],
-  ['discarded session', 'a session still has after DISCARD ALL what was set before'],
+const BARE: ReadonlyMap<string, Described> = new Map([
+  [NEW, { code: 'session-state-inherited', summary: 'a new session has what another has set' }],
+  [
+    'discarded session',
+    {
+      code: 'session-state-not-discarded',
+      summary: 'a session still has after DISCARD ALL what was set before',
+    },
+  ],
 ])
 
 export const sessionIsolation = defineOracle({
@@ -49,11 +56,13 @@ function leakInto(
   if (wrong !== undefined) {
     const leaked = said.find((cell) => own.has(cell))
     if (leaked === undefined) return []
-    return [leak(`${wrong}: ${session} has ${leaked}`, ['nothing that a session has set'], said)]
+    const summary = `${wrong.summary}: ${session} has ${leaked}`
+    return [leak({ ...wrong, summary }, ['nothing that a session has set'], said)]
   }
   if (!row || (said.length === row.length && said.every((cell, at) => cell === row[at]))) return []
   const seen = describeRow(said) || 'nothing'
-  return [leak(`a session does not see its ${about}: ${session} sees ${seen}`, row, said)]
+  const summary = `a session does not see its ${about}: ${session} sees ${seen}`
+  return [leak({ code: 'session-state-lost', facts: { variant: about }, summary }, row, said)]
 }
 
 /** All names of a session are its own, so nobody else can have made what is there already. */
@@ -62,7 +71,7 @@ function madeByAnother(event: ClientEvent): readonly Mismatch[] {
   const failure = failureIn(event)
   if (!failure || !/already exists/i.test(failure)) return []
   const summary = `what a session makes for itself is there already: ${event.session} at ${event.statement.sql}`
-  return [leak(summary, ['done'], [failure])]
+  return [leak({ code: 'session-object-exists', summary }, ['done'], [failure])]
 }
 
 function failureIn({ outcomes }: ClientStatement): string | undefined {
@@ -70,12 +79,12 @@ function failureIn({ outcomes }: ClientStatement): string | undefined {
   return last?.kind === 'error' ? last.message : undefined
 }
 
-function leak(summary: string, right: Row, said: Row): Mismatch {
+function leak(described: Described, right: Row, said: Row): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: 'leak',
     stepIndex: undefined,
-    summary,
+    ...described,
     reference: describeRow(right),
     subject: describeRow(said),
     ignored: [],

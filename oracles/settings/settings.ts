@@ -49,6 +49,8 @@ function underSettings(name: string, set: string, reset: string): Rule {
       // Without optimizers a value may be computed that nobody needs, so any other error can be right.
       if (other?.kind === 'error' && other.errorClass === 'internal')
         return {
+          code: 'setting-causes-error',
+          facts: { variant: name },
           summary: `a query ends with an internal error under other settings (${name})`,
           details: other.message,
         }
@@ -69,5 +71,11 @@ function difference(
   if (!found) return undefined
   const what = found.mismatch === 'value' ? 'other values' : `another ${found.mismatch}`
   const summary = `a query has ${what} under other settings (${name})`
-  return { summary, details: `${found.first}\nbecame\n${found.other}` }
+  const facts = { variant: name, detail: found.mismatch }
+  return {
+    code: 'setting-changes-result',
+    facts,
+    summary,
+    details: `${found.first}\nbecame\n${found.other}`,
+  }
 }

@@ -92,10 +92,13 @@ function compare(
     (name) => name.startsWith(ROWS) && columnsOf(left, name) === columnsOf(right, name),
   )
   const ordered = [...new Set([...ofRows, ...differing])]
-  if (ordered.length === 0) return undefined
+  if (ordered[0] === undefined) return undefined
+  const [variant, name] = ordered[0].split(/:(.*)/s)
   return {
     kind: 'mismatch',
     mismatch,
+    code: mismatch === 'nodes' ? 'nodes-diverge' : 'wrong-final-state',
+    facts: { variant, name, nodes: [left.node, right.node] },
     stepIndex: undefined,
     summary: `${ordered[0]} differs between ${left.node} and ${right.node}`,
     reference: describe(left, ordered),

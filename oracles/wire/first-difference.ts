@@ -1,9 +1,25 @@
-import type { Ignored, MismatchKind } from '../../src/building-blocks.js'
+import type { Ignored, MismatchCode, MismatchFacts } from '../../src/building-blocks.js'
+
+/** The code for each kind of difference between two protocol modes. */
+export const CODES = {
+  outcome: 'wrong-outcome',
+  crash: 'connection-closed',
+  'error-class': 'sqlstate-inconsistent',
+  'column-names': 'wrong-column-name',
+  type: 'wrong-column-type',
+  'row-count': 'wrong-row-count',
+  value: 'wrong-value',
+  order: 'wrong-order',
+  'affected-rows': 'wrong-affected-rows',
+  tag: 'wrong-tag',
+  status: 'wrong-status',
+} as const satisfies Record<string, MismatchCode>
 
 /** The first difference between two answers to the same statement. Both values are ready to print. */
 export interface FirstDifference {
-  readonly mismatch: MismatchKind
+  readonly mismatch: keyof typeof CODES
   readonly summary: string
+  readonly facts?: MismatchFacts
   readonly first: string
   readonly other: string
 }
@@ -16,7 +32,7 @@ export interface AnswerComparison {
 export const ALIKE: AnswerComparison = { ignored: [] }
 
 export function firstDifference(
-  mismatch: MismatchKind,
+  mismatch: keyof typeof CODES,
   summary: string,
   [first = '', other = '']: readonly string[],
 ): FirstDifference {

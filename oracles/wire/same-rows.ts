@@ -6,6 +6,7 @@ import {
   type Ignored,
   type Row,
   type Rows,
+  rowFacts,
 } from '../../src/building-blocks.js'
 import { type CellReader, type CellReaders, cellReaders } from './cell-text.js'
 import { typeText } from './columns.js'
@@ -55,7 +56,8 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   if (!ordered && diff.onlySubject.length === 0 && wanted < all.length) return { ignored }
   const [one, another] = [diff.onlyReference[0] ?? [], diff.onlySubject[0] ?? []]
   const summary = `(${line(one)}) became (${line(another)})`
-  return firstDifference('value', summary, [diff.onlyReference, diff.onlySubject], ignored)
+  const found = firstDifference('value', summary, [diff.onlyReference, diff.onlySubject], ignored)
+  return { firstDifference: { ...found.firstDifference, facts: rowFacts([one, another]) }, ignored }
 }
 
 const SKIPPED: CellReader = () => '(not compared)'
@@ -97,7 +99,7 @@ function firstDifference(
   summary: string,
   sides: readonly (readonly Row[])[],
   ignored: readonly Ignored[],
-): AnswerComparison {
+): Required<AnswerComparison> {
   const [first = '', other = ''] = sides.map((rows) => {
     const rest = rows.length - ROWS_SHOWN_MAX
     const shown = rows.slice(0, ROWS_SHOWN_MAX).map(line)

@@ -10,7 +10,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
-import type { FirstDifference } from './first-difference.js'
+import { CODES, type FirstDifference } from './first-difference.js'
 import { type DeliveredStatement, type DeliveryGroup, groupsOf } from './groups.js'
 import { compareSent, isRefused } from './same-answer.js'
 import { whyUnlike } from './same-state.js'
@@ -79,7 +79,14 @@ function firstViolation({ subject }: Evidence): Mismatch | undefined {
     if (violation?.kind !== 'violation') continue
     const { what, hex } = violation
     const reference = 'a message that keeps to the protocol'
-    return broken({ stepIndex, summary: what, reference, subject: `${what}\nbytes ${hex}` })
+    return broken({
+      code: 'protocol-violation',
+      facts: { detail: what },
+      stepIndex,
+      summary: what,
+      reference,
+      subject: `${what}\nbytes ${hex}`,
+    })
   }
   return undefined
 }
@@ -92,7 +99,7 @@ function firstWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
     const summary = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
     const subject = describeOutcome(failure)
     const reference = 'an error with five characters of SQLSTATE'
-    return broken({ stepIndex, summary, reference, subject })
+    return broken({ code: 'sqlstate-missing', stepIndex, summary, reference, subject })
   }
   return undefined
 }
@@ -117,13 +124,15 @@ function judgePair(
 }
 
 function mismatch(
-  { mismatch: kind, summary, first: one, other: another }: FirstDifference,
+  { mismatch: kind, summary, facts, first: one, other: another }: FirstDifference,
   first: DeliveredStatement,
   { other, ignored }: { readonly other: DeliveredStatement; readonly ignored: readonly Ignored[] },
 ): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: kind,
+    code: CODES[kind],
+    facts: { ...facts, modes: [first.form, other.form] },
     stepIndex: other.stepIndex,
     summary: `sent in two ways, ${summary}`,
     reference: `${first.label}\n${one}`,

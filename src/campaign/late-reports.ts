@@ -11,6 +11,8 @@ export async function tellLateReports(
     const mismatch = {
       kind: 'mismatch',
       mismatch: 'server-report',
+      code: 'server-report',
+      facts: { variant: name },
       summary: name,
       ...said,
     } as const

@@ -1,8 +1,7 @@
-import { ABOUT_SQLSTATES } from '../model/diagnoses.js'
 import { type Done, type Failure, isDiskFull, type Outcome, type Rows } from '../model/outcome.js'
 import type { Ignored } from '../model/verdict.js'
 import { errorName } from '../sql/duckdb-error.js'
-import { type Difference, describeOutcome } from './describe.js'
+import { type Described, type Difference, describeOutcome } from './describe.js'
 import { classesOf, isRefusal, isRefusalOfGood, isSentAsRefusal, sameClass } from './error-class.js'
 import { compareRows, type RowRules } from './rows/compare-rows.js'
 import { sameTag } from './tags.js'
@@ -25,8 +24,11 @@ export function compareOutcomes(
   subject: Outcome | undefined,
   rules: RowRules,
 ): OutcomeVerdict {
-  if (reference?.kind === 'violation' || subject?.kind === 'violation') {
-    return different('protocol', brokenBy(reference, subject), reference, subject)
+  const violation = [reference, subject].find((outcome) => outcome?.kind === 'violation')
+  if (violation) {
+    const summary = `the endpoint broke the protocol: ${violation.what}`
+    const facts = { detail: violation.what, name: violation.unanswered }
+    return different('protocol', { code: 'protocol-violation', facts, summary }, reference, subject)
   }
   if (reference?.kind === 'unknown' || subject?.kind === 'unknown') {
     return unknowns(reference, subject)
@@ -62,15 +64,21 @@ export function compareOutcomes(
     const because = 'PostgreSQL warns where DuckDB fails, and clients rely on that'
     return { kind: 'ignored', what: 'a BEGIN or an end without its transaction', because }
   }
+  return different('outcome', wrongOutcome(reference, subject), reference, subject)
+}
+
+function wrongOutcome(reference: Outcome | undefined, subject: Outcome | undefined): Described {
   if (reference?.kind === 'done' && subject?.kind === 'rows')
-    return different('outcome', 'a result set came for a statement without one', reference, subject)
+    return {
+      code: 'unexpected-result-set',
+      summary: 'a result set came for a statement without one',
+    }
   if (reference?.kind === 'rows' && subject?.kind === 'done')
-    return different('outcome', 'no result set came for a statement with one', reference, subject)
-  const summary =
-    subject?.kind === 'error'
-      ? 'the subject refuses what the reference answers'
-      : 'the subject answers what the reference refuses'
-  return different('outcome', summary, reference, subject)
+    return { code: 'missing-result-set', summary: 'no result set came for a statement with one' }
+  if (subject?.kind === 'error')
+    return { code: 'unexpected-error', summary: 'the subject refuses what the reference answers' }
+  const code = reference?.kind === 'error' ? 'missing-error' : 'wrong-outcome'
+  return { code, summary: 'the subject answers what the reference refuses' }
 }
 
 /** DuckDB's errors for a BEGIN in a transaction, and for a COMMIT or ROLLBACK outside of one. */
@@ -92,12 +100,13 @@ function unknowns(reference: Outcome | undefined, subject: Outcome | undefined):
     const summary = isLarge
       ? 'the answer of the subject does not end, and that of the reference does'
       : 'the reference answers, and the subject does not'
-    return different('hang', summary, reference, subject)
+    const code = isLarge ? 'endless-response' : 'no-response'
+    return different('hang', { code, summary }, reference, subject)
   }
   if (isLate) {
     return { kind: 'undecided', because: 'a statement took too long and may have happened or not' }
   }
-  return different('crash', crashText(reference, subject), reference, subject)
+  return different('crash', describeCrash(reference, subject), reference, subject)
 }
 
 /** From this size on, in characters and `CELL` for each cell, the other result may be equal and too large to read. */
@@ -112,15 +121,22 @@ function isAlsoLarge(reference: Outcome | undefined): boolean {
 }
 
 /** Says only what was observed, not a cause: a connection can be closed for many reasons. */
-function crashText(reference: Outcome | undefined, subject: Outcome | undefined): string {
+function describeCrash(reference: Outcome | undefined, subject: Outcome | undefined): Described {
   if (subject?.kind === 'unknown' && subject.isInvalidated)
-    return 'an internal error has invalidated the database'
+    return {
+      code: 'database-invalidated',
+      summary: 'an internal error has invalidated the database',
+    }
   const isSubject = subject?.kind === 'unknown' && subject.reason === 'connection-lost'
-  if (!isSubject || reference?.kind === 'unknown') return 'a process or a connection died'
-  if (subject.isOpened === false) return 'no session could be opened for this statement'
-  return subject.isSent === false
-    ? 'the connection was closed before this statement was sent'
-    : 'the connection was closed while the statement ran'
+  if (!isSubject || reference?.kind === 'unknown')
+    return { code: 'process-died', summary: 'a process or a connection died' }
+  if (subject.isOpened === false)
+    return { code: 'connect-failed', summary: 'no session could be opened for this statement' }
+  const summary =
+    subject.isSent === false
+      ? 'the connection was closed before this statement was sent'
+      : 'the connection was closed while the statement ran'
+  return { code: 'connection-closed', summary }
 }
 
 function isNotSent(outcome: Outcome | undefined): outcome is Failure {
@@ -143,17 +159,23 @@ function notSent(
 function errors(reference: Failure, subject: Failure): OutcomeVerdict {
   const same = sameClass(reference, subject)
   if (same !== false && subject.lacksSqlstate) {
-    const what = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
-    return different('protocol', what, reference, subject)
+    const summary = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
+    return different('protocol', { code: 'sqlstate-missing', summary }, reference, subject)
   }
   if (same && saysInternal(subject)) {
-    const what = `SQLSTATE ${subject.sqlstate}, by which clients tell errors apart, says that this is an internal error`
-    return different('error-class', what, reference, subject)
+    const summary = `SQLSTATE ${subject.sqlstate}, by which clients tell errors apart, says that this is an internal error`
+    return different('error-class', { code: 'sqlstate-internal', summary }, reference, subject)
   }
   if (same) return SAME
+  const facts = { expected: reference.errorClass }
   if (same === undefined && isInternal(subject) && !isNamedAlike(reference, subject)) {
-    const what = `${reference.errorClass} became an internal error of the endpoint`
-    return different('error-class', what, reference, subject)
+    const summary = `${reference.errorClass} became an internal error of the endpoint`
+    return different(
+      'error-class',
+      { code: 'unexpected-internal-error', facts, summary },
+      reference,
+      subject,
+    )
   }
   if (same === undefined) {
     return {
@@ -166,11 +188,11 @@ function errors(reference: Failure, subject: Failure): OutcomeVerdict {
     return { kind: 'undecided', because: `the subject does not support it: ${subject.message}` }
   }
   if (isSentAsRefusal(subject)) {
-    const what = `${ABOUT_SQLSTATES.unsupported}: ${reference.errorClass} error`
-    return different('error-class', what, reference, subject)
+    const summary = `SQLSTATE 0A000 says that a feature is not supported, and the text of the error does not: ${reference.errorClass} error`
+    return different('error-class', { code: 'sqlstate-unsupported', summary }, reference, subject)
   }
   const summary = `${reference.errorClass} became ${classesOf(subject).join(' or ')}`
-  return different('error-class', summary, reference, subject)
+  return different('error-class', { code: 'wrong-error-class', facts, summary }, reference, subject)
 }
 
 /** Compares the number of changed rows, unless even that number depends on a volatile function. */
@@ -179,14 +201,20 @@ function affected(reference: Done, subject: Done, rules: RowRules): OutcomeVerdi
   const isKnown = left !== undefined && right !== undefined && rules.comparison.rows !== 'columns'
   if (!isKnown || left === right) return undefined
   const summary = `${describeOutcome(reference)} became ${right}`
-  return different('affected-rows', summary, reference, subject)
+  return different('affected-rows', { code: 'wrong-affected-rows', summary }, reference, subject)
 }
 
 function tags(reference: Done | Rows, subject: Done | Rows): OutcomeVerdict | undefined {
   if (sameTag(reference.tag, subject.tag)) return undefined
   const [left, right] = [reference.tag ?? '', subject.tag ?? '']
   const summary = `the command tag ${left} became ${right}`
-  const difference: Difference = { mismatch: 'tag', summary, reference: left, subject: right }
+  const difference: Difference = {
+    mismatch: 'tag',
+    code: 'wrong-tag',
+    summary,
+    reference: left,
+    subject: right,
+  }
   return { kind: 'different', difference }
 }
 
@@ -210,7 +238,7 @@ function saysInternal(failure: Failure): boolean {
 
 function different(
   mismatch: Difference['mismatch'],
-  summary: string,
+  described: Described,
   reference: Outcome | undefined,
   subject: Outcome | undefined,
 ): OutcomeVerdict {
@@ -218,15 +246,9 @@ function different(
     kind: 'different',
     difference: {
       mismatch,
-      summary,
+      ...described,
       reference: describeOutcome(reference),
       subject: describeOutcome(subject),
     },
   }
-}
-
-function brokenBy(...sides: readonly (Outcome | undefined)[]): string {
-  const violation = sides.find((outcome) => outcome?.kind === 'violation')
-  const what = violation?.kind === 'violation' ? `: ${violation.what}` : ''
-  return `the endpoint broke the protocol${what}`
 }

@@ -1,5 +1,6 @@
 import { aroundChange, clip, firstLine } from '../model/clip.js'
 import { unreachable } from '../model/errors.js'
+import type { Anomaly, MismatchFacts } from '../model/mismatch-code.js'
 import type { Column, DeclaredType, Outcome, Row } from '../model/outcome.js'
 import type { MismatchKind } from '../model/verdict.js'
 
@@ -22,7 +23,8 @@ export function describeRow(row: Row): string {
   return row.map((cell) => (cell === null ? 'NULL' : cell)).join(' | ')
 }
 
-const CHANGE_LENGTH_MAX = 200
+/** The combined length up to which two rows are shown in full. */
+const ROWS_LENGTH_MAX = 188
 const CELL_SHOWN_MAX = 60
 /** A column without an alias has its whole expression as its name. */
 const NAME_LENGTH_MAX = 30
@@ -33,8 +35,8 @@ export function describeChange(
   [one, other]: readonly [Row, Row],
   tolerant: ReadonlyMap<number, unknown> = new Map(),
 ): string {
-  const whole = `(${describeRow(one)}) became (${describeRow(other)})`
-  if (whole.length <= CHANGE_LENGTH_MAX) return whole
+  if (rowFacts([one, other]).expectedRow)
+    return `(${describeRow(one)}) became (${describeRow(other)})`
   const changed = [...one.keys()].filter((at) => one[at] !== other[at])
   // A cell that may differ a little is named only if no other cell differs.
   const at = changed.find((index) => !tolerant.has(index)) ?? changed[0] ?? 0
@@ -43,6 +45,13 @@ export function describeChange(
   const far = change.same > CELL_SHOWN_MAX && `at character ${change.same + 1}`
   const where = [one.length > 1 && `in column ${name}`, far].filter(Boolean).join(' ')
   return `${where && `${where}, `}${change.left} became ${change.right}`
+}
+
+/** The printed cells of an expected and an actual row; empty if they are too long to show in full. */
+export function rowFacts([expected, actual]: readonly [Row, Row]): MismatchFacts {
+  if (describeRow(expected).length + describeRow(actual).length > ROWS_LENGTH_MAX) return {}
+  const print = (row: Row) => row.map((cell) => cell ?? 'NULL')
+  return { expectedRow: print(expected), actualRow: print(actual) }
 }
 
 export function describeOutcome(outcome: Outcome | undefined): string {
@@ -71,8 +80,13 @@ export function rowCountText(count: number): string {
   return `${count} row${count === 1 ? '' : 's'}`
 }
 
+/** An anomaly and the sentence that describes it. */
+export interface Described extends Anomaly {
+  readonly summary: string
+}
+
 /** One difference between two outcomes. The oracle adds the step at which it was found. */
-export interface Difference {
+export interface Difference extends Partial<Anomaly> {
   readonly mismatch: MismatchKind
   readonly summary: string
   readonly reference: string

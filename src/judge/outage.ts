@@ -1,8 +1,10 @@
+import { type AnyMismatch, decodeMismatch } from '../compat/mismatches.js'
 import type { ClientEvent } from '../model/client.js'
 import { clipLine } from '../model/clip.js'
 import type { StepRecord } from '../model/history.js'
 import type { Outcome } from '../model/outcome.js'
 import type { Mismatch } from '../model/verdict.js'
+import type { Described } from './describe.js'
 import { latestOf } from './waits.js'
 
 /** A statement, or an attempt to connect, which has no `sql`. */
@@ -39,14 +41,14 @@ export function outageIn(
   // A full server keeps its sessions and answers again. A node of a cluster may have been down before the case.
   const sinceNs = all.find(isUnanswered)?.completedNs ?? (nodeCount === 1 && lastNs)
   const down = sinceNs && all.find((one) => isDown(one) && one.completedNs > sinceNs)
-  if (down) return outage('crash', ENDS, down, all)
+  if (down) return outage('crash', { code: 'outage-exit', summary: ENDS }, down, all)
   const silent = all.filter((one) => one.completedNs > lastNs)
   const login = silent.find((one) => isLogin(one) && one.invokedNs > lastNs)
   if (!login || !silent.some(isUnanswered)) return undefined
   // A proxy in front of a server that has ended accepts connections, and closes them.
   return silent.some(({ outcome }) => outcome?.kind === 'unknown' && outcome.reason === 'timeout')
-    ? outage('hang', FREEZES, login, all)
-    : outage('crash', CLOSES_ALL, login, all)
+    ? outage('hang', { code: 'outage-freeze', summary: FREEZES }, login, all)
+    : outage('crash', { code: 'outage-disconnect', summary: CLOSES_ALL }, login, all)
 }
 
 export function hasNodeFault(events: readonly ClientEvent[]): boolean {
@@ -54,8 +56,8 @@ export function hasNodeFault(events: readonly ClientEvent[]): boolean {
 }
 
 /** Whether a mismatch is about the whole server, and not about the answer to one statement. */
-export function isOutage({ summary }: Pick<Mismatch, 'summary'>): boolean {
-  return [ENDS, CLOSES_ALL, FREEZES, INVALIDATES].some((words) => summary.startsWith(words))
+export function isOutage(mismatch: AnyMismatch): boolean {
+  return decodeMismatch(mismatch).code?.startsWith('outage-') === true
 }
 
 /** Without the requests that goldeneye itself has ended. */
@@ -83,7 +85,11 @@ function invalidationIn(all: readonly Request[]): Mismatch | undefined {
       outcome?.kind === 'unknown' && outcome.isInvalidated && outcome.isSent !== false,
   )
   const error = cause && detailOf(cause).replace(/^.*? Error: /, '')
-  return cause && outage('crash', `${INVALIDATES}: ${error}`, cause, all)
+  const summary = `${INVALIDATES}: ${error}`
+  return (
+    cause &&
+    outage('crash', { code: 'outage-invalidated', facts: { detail: error }, summary }, cause, all)
+  )
 }
 
 function isAnswered(request: Request): boolean {
@@ -111,7 +117,7 @@ function detailOf({ outcome }: Request): string {
 /** Lists the last statement of each session before `proof` if it has no answer: one of them is the likely cause. */
 function outage(
   mismatch: 'crash' | 'hang',
-  summary: string,
+  described: Described,
   proof: Request,
   all: readonly Request[],
 ): Mismatch {
@@ -124,7 +130,7 @@ function outage(
     ({ session, sql = '' }) => `${session} was running ${clipLine(sql, STATEMENT_LENGTH_MAX)}`,
   )
   return {
-    ...{ kind: 'mismatch', mismatch, stepIndex: undefined, summary, ignored: [] },
+    ...{ kind: 'mismatch', mismatch, stepIndex: undefined, ...described, ignored: [] },
     reference: 'the server goes on answering',
     subject: [detailOf(proof), ...lines].join('\n'),
   }

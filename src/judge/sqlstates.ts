@@ -1,4 +1,3 @@
-import { ABOUT_SQLSTATES } from '../model/diagnoses.js'
 import type { ErrorClass } from '../model/error-class.js'
 import type { Evidence } from '../model/history.js'
 import type { Failure } from '../model/outcome.js'
@@ -60,8 +59,9 @@ function mismatchOf(before: Failed, failed: Failed): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: 'error-class',
+    code: 'sqlstate-shared',
     stepIndex: failed.stepIndex,
-    summary: `${ABOUT_SQLSTATES.one}: ${failed.subject.sqlstate} for ${classes.join(' and ')}`,
+    summary: `one SQLSTATE stands for errors of different classes: ${failed.subject.sqlstate} for ${classes.join(' and ')}`,
     reference: shown('reference'),
     subject: shown('subject'),
     ignored: [],

@@ -63,10 +63,3 @@ export const NOT_READY = 'no ReadyForQuery'
 
 /** `observed` of a finding contains this if the endpoint never answered again after the statement. */
 export const LOST_SINCE = '; since then '
-
-/** Mismatches about how an endpoint chooses its SQLSTATEs. They end before a colon and the errors of the case. */
-export const ABOUT_SQLSTATES = {
-  unsupported:
-    'SQLSTATE 0A000 says that a feature is not supported, and the text of the error does not',
-  one: 'one SQLSTATE stands for errors of different classes',
-} as const

@@ -1,5 +1,6 @@
 import type { Check } from './check.js'
 import type { Evidence, History } from './history.js'
+import type { MismatchCode, MismatchFacts } from './mismatch-code.js'
 import type { Plan } from './plan.js'
 import type { Evaluate, Prediction } from './prediction.js'
 import type { Capability, Profile } from './profile.js'
@@ -42,6 +43,9 @@ export interface Ignored {
 export interface Mismatch {
   readonly kind: 'mismatch'
   readonly mismatch: MismatchKind
+  /** The anomaly, which every built-in oracle sets. A mismatch without a code is identified by its summary. */
+  readonly code?: MismatchCode
+  readonly facts?: MismatchFacts
   /** The step with the mismatch; undefined for a mismatch in the end state. */
   readonly stepIndex: number | undefined
   /** One sentence that says what differs. */

@@ -1,6 +1,7 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
+import { constantFault } from '../../compat/symptoms.js'
 import type { KnownMatch } from '../../model/known.js'
-import { constantFault, type DifferenceKey } from '../identity/difference-key.js'
+import type { DifferenceKey } from '../identity/difference-key.js'
 
 /** Files of earlier versions have long texts that were cut in the middle of a word. */
 function isSameChange(accepted: string, seen = ''): boolean {
@@ -33,6 +34,7 @@ export function covers(match: KnownMatch, key: DifferenceKey): boolean {
     (shows === undefined || isSameShow(shows, key)) &&
     (format === undefined || format === key.format) &&
     (limit === undefined || limit === key.limit) &&
+    (match.edge === undefined || match.edge === key.edge) &&
     (missing === undefined || missing === key.missing) &&
     (change === undefined || isSameChange(change, key.change)) &&
     (uses === undefined || uses.every((use) => key.uses?.includes(use)))

@@ -1,6 +1,7 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
+import { constantFault } from '../../compat/symptoms.js'
 import type { KnownMatch } from '../../model/known.js'
-import { constantFault, type DifferenceKey, isOfAnyStatement } from '../identity/difference-key.js'
+import { type DifferenceKey, isOfAnyStatement } from '../identity/difference-key.js'
 
 /**
  * Covers what the endpoint does with any statement, such as errors without SQLSTATE or a wrong count with right rows. A run reports that

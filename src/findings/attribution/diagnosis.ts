@@ -1,5 +1,6 @@
 import { DIAGNOSES } from '../../model/diagnoses.js'
 import type { Evidence, History, StepRecord } from '../../model/history.js'
+import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import { statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
@@ -123,7 +124,7 @@ function isInherited({ plan, subject }: Evidence): boolean {
 /** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports, or has a known cause. */
 function isAsSubject(
   { records, state }: History,
-  { trial: { evidence }, oracle, mismatch: { mismatch, summary, stepIndex = -1 } }: FoundMismatch,
+  { trial: { evidence }, oracle, mismatch: { mismatch, code, stepIndex = -1 } }: FoundMismatch,
   { profile }: Sides,
   isExplained: (one: CaseDifference) => boolean,
 ): boolean {
@@ -151,8 +152,7 @@ function isAsSubject(
     mismatch === 'crash' && !errorIn(evidence.reference.records[stepIndex]) && !!errorIn(answer)
   // One that sends wrong SQLSTATEs does so for that error, too.
   const isOther = ({ kind, fault }: DifferenceKey) =>
-    kind !== mismatch ||
-    (kind === 'error-class' && fault !== undefined && !summary.includes('SQLSTATE'))
+    kind !== mismatch || (kind === 'error-class' && fault !== undefined && !isAboutSqlstate(code))
   const isAlike = all.every(
     (one) => (isAsError || isOther(one.key)) && (isOfReporting(one.key) || isExplained(one)),
   )

@@ -1,3 +1,4 @@
+import { storedSummary } from '../../compat/mismatches.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
@@ -22,7 +23,7 @@ export function answersId(evidence: Evidence, mismatch: Mismatch): string | unde
   // A server may report something else of itself with the same answers.
   if (concurrent || mismatch.mismatch === 'server-report') return undefined
   if (stepIndex === undefined) {
-    const texts = [mismatch.summary, mismatch.reference, mismatch.subject]
+    const texts = [storedSummary(mismatch), mismatch.reference, mismatch.subject]
     return named([mismatch.mismatch, ...texts.map((text) => text.replaceAll(LOCAL_NODE, 'a node'))])
   }
   const step = plan.steps[stepIndex]

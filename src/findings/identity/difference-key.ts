@@ -1,3 +1,11 @@
+import {
+  constantFault,
+  isUnreadable,
+  parseWrongOutcome,
+  printReplacement,
+  printWrongOutcome,
+  SYMPTOMS,
+} from '../../compat/symptoms.js'
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import { statementsOf } from '../../model/plan.js'
@@ -6,7 +14,7 @@ import { formatOf, type ValueFormat } from '../../model/value-format.js'
 import type { Mismatch, MismatchKind } from '../../model/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { formerClassOf } from '../../targets/postgres-protocol/sqlstate.js'
-import { isUnreadable } from '../../values/compare/value-difference.js'
+import { findEdge } from '../accepted/edge-value.js'
 import { changeText } from './change-text.js'
 import {
   type DifferencePattern,
@@ -45,6 +53,8 @@ export interface DifferenceKey {
   readonly uses?: readonly string[]
   /** Absent for the text of a result, and for what the subject does in any statement. */
   readonly format?: ValueFormat
+  /** The class of the expected value, if it is not ordinary. */
+  readonly edge?: string
 }
 
 export function differenceKeyOf(
@@ -79,6 +89,7 @@ export function differenceKeyOf(
     ...(limit !== undefined && { limit }),
     ...(fault !== undefined && { fault }),
     ...(format !== undefined && { format }),
+    ...findEdge(mismatch, evidence, types),
     missing: missingIn(mismatch, evidence),
     ...(mismatch.stepIndex === undefined
       ? { uses: usesOf(`${mismatch.reference}\n${mismatch.subject}`) }
@@ -100,7 +111,8 @@ function missingIn({ stepIndex }: Mismatch, { reference, subject }: Evidence): s
 function showsIn(mismatch: Mismatch, evidence: Evidence, pattern: DifferencePattern): string {
   const { reference, subject } = mismatch
   // The parameters of a type matter here: DECIMAL(38,2), oid 1114.
-  if (isOneColumn(mismatch, evidence)) return `${reference} became ${subject}`
+  if (isOneColumn(mismatch, evidence))
+    return printReplacement({ expected: reference, actual: subject })
   return differencePatternText(pattern)
 }
 
@@ -136,14 +148,13 @@ const OF_ANY_STATEMENT: ReadonlySet<MismatchKind> = new Set([
   'type',
 ])
 
-/** The same applies where the subject sends rows for a statement that returns none, such as CREATE TABLE. */
-const RESULT_NOT_DUE = 'rows where done was right'
-
 /** Whether a difference is what the subject does in any statement. */
 export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
   const isNoAnswer = kind === 'crash' || kind === 'hang'
   if (isNoAnswer) return constantFault({ kind, shows }) !== undefined
-  return OF_ANY_STATEMENT.has(kind) || (kind === 'outcome' && shows === RESULT_NOT_DUE)
+  return (
+    OF_ANY_STATEMENT.has(kind) || (kind === 'outcome' && shows === SYMPTOMS.unexpectedResultSet)
+  )
 }
 
 /**
@@ -152,7 +163,7 @@ export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | '
  */
 export function isOfReporting(key: DifferenceKey): boolean {
   const { kind, shows } = key
-  if (kind === 'value') return isUnreadable(shows.replace(/^.*: /, ''))
+  if (kind === 'value') return isUnreadable(shows)
   return isOfAnyStatement(key) || kind === 'status' || kind === 'affected-rows'
 }
 
@@ -163,34 +174,13 @@ export function symptomOf({ kind, shows }: DifferenceKey): string {
 
 /** The reference has answered with rows, even where goldeneye cannot read them. */
 export function withUnreadAsRows(shows: string): string {
-  return shows.replace('where error not-sent', 'where rows')
+  const outcome = parseWrongOutcome(shows)
+  return outcome?.expected === 'error not-sent'
+    ? printWrongOutcome({ ...outcome, expected: 'rows' })
+    : shows
 }
 
-/**
- * How a difference shows, without what would have been right: a server that tags every statement as UPDATE, describes every column
- * as text, or closes the connection in place of any error, has one fault. Undefined where what is right matters.
- */
-export function constantFault({
-  kind,
-  shows,
-  fault,
-  change = '',
-}: Pick<DifferenceKey, 'kind' | 'shows' | 'fault' | 'change'>) {
-  if (kind === 'value' || kind === 'protocol' || kind === 'affected-rows')
-    return fault && `* became ${fault}`
-  // Of several statements in one text not all are answered.
-  if (kind === 'outcome' && shows.startsWith('nothing where ')) return 'nothing where * was right'
-  // A message without a name in it says the same wherever it comes.
-  if (kind === 'outcome' && /^an error: /.test(change) && !change.includes('...'))
-    return `* became ${change}`
-  if (kind === 'crash' || kind === 'hang')
-    return / where error \S+ was right$/.test(shows)
-      ? shows.replace(/ where error .*$/, ' where error * was right')
-      : undefined
-  const [right = '', said] = shows.split(' became ')
-  const isOther = said !== undefined && right.split(' ', 1)[0] !== said.split(' ', 1)[0]
-  return (kind === 'tag' || kind === 'type') && isOther ? `* became ${said}` : undefined
-}
+export { constantFault }
 
 /** What a difference looks like in statements of the same form, whichever oracle has noticed it. Each is looked into once. */
 export function formOf({ kind, skeleton, shows, limit, format }: DifferenceKey): string {

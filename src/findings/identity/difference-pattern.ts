@@ -1,16 +1,11 @@
+import { decodeMismatch, storedSentence, storedSummary } from '../../compat/mismatches.js'
+import { decodeViolation } from '../../compat/outcomes.js'
+import { FAULTS, printReplacement, printWrongOutcome, SYMPTOMS } from '../../compat/symptoms.js'
 import { isOutage } from '../../judge/outage.js'
 import { differingCells } from '../../judge/rows/differing-cells.js'
 import { isLivenessCheck } from '../../model/after-answer.js'
-import {
-  ABOUT_SQLSTATES,
-  AS_NESTED_TEXT,
-  FINITE,
-  GOES_ON,
-  NOT_READY,
-  RAW_BYTES,
-  UNQUOTED,
-} from '../../model/diagnoses.js'
 import type { Evidence } from '../../model/history.js'
+import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import type { Cell, Outcome, Violation } from '../../model/outcome.js'
 import { statementAt } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
@@ -23,7 +18,7 @@ import {
   type CanonicalValueFold,
   foldCanonical,
 } from '../../values/canonical-tree.js'
-import { END_LOST, valueDifferenceOf } from '../../values/compare/value-difference.js'
+import { valueDifferenceOf } from '../../values/compare/value-difference.js'
 import { unreadable } from '../../values/postgres/column-reader.js'
 import { textReader } from '../../values/postgres/from-pg-text.js'
 import { messageText } from './change-text.js'
@@ -56,15 +51,15 @@ export function differencePattern(
   switch (mismatch.mismatch) {
     case 'value': {
       const pattern = mannerIn(evidence, mismatch, types) ?? betweenDeliveries(evidence, mismatch)
-      const isMissing = asCame.concurrent && mismatch.subject.startsWith(NO_RESULT)
-      return isMissing ? { ...pattern, fault: NO_RESULT } : pattern
+      const isMissing = asCame.concurrent && decodeMismatch(mismatch).code === 'missing-result-set'
+      return isMissing ? { ...pattern, fault: FAULTS.missingResultSet } : pattern
     }
     case 'protocol':
       return brokenProtocol(evidence, mismatch)
     case 'type':
       return { how: typesText(evidence, mismatch), inside: [], ...ofPrecision(mismatch) }
     case 'server-report':
-      return { how: mismatch.summary, inside: [] }
+      return { how: storedSummary(mismatch), inside: [] }
     case 'lost-commit':
     case 'double-commit':
     case 'stray-commit':
@@ -82,11 +77,17 @@ export function differencePattern(
       return moreOrFewer(evidence, mismatch)
     case 'status':
     case 'tag':
-      return plain(`${lastLine(mismatch.reference)} became ${lastLine(mismatch.subject)}`)
+      return plain(
+        printReplacement({
+          expected: lastLine(mismatch.reference),
+          actual: lastLine(mismatch.subject),
+        }),
+      )
     case 'error-class':
       return wrongClass(evidence, mismatch)
     case 'crash':
-      if (isLivenessCheck(evidence.plan, mismatch.stepIndex)) return plain(ENDS_AFTER_ANSWER)
+      if (isLivenessCheck(evidence.plan, mismatch.stepIndex))
+        return plain(SYMPTOMS.exitsAfterResponse)
       return { ...otherAnswer(evidence, mismatch), ...whyLost(evidence, mismatch) }
     case 'hang':
       return notReady(evidence, mismatch) ?? otherAnswer(evidence, mismatch)
@@ -97,14 +98,15 @@ export function differencePattern(
 }
 
 function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  return plain(isOutage(mismatch) ? mismatch.summary : answers(evidence, mismatch))
+  return plain(isOutage(mismatch) ? storedSummary(mismatch) : answers(evidence, mismatch))
 }
 
 /** The pattern of a hang where every statement of the text was answered, and only ReadyForQuery is missing. */
 function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | undefined {
   const [before, last] = answersAt(evidence, mismatch).slice(-2)
   if (!before?.[0] || !last || last[0]) return undefined
-  return { ...plain(`${NOT_READY} where ${answerKind(before[0])} was right`), fault: NOT_READY }
+  const fault = FAULTS.missingReadyForQuery
+  return { ...plain(printWrongOutcome({ expected: answerKind(before[0]), actual: fault })), fault }
 }
 
 /** Why no session could be opened, or the error that the server sent before it closed the connection. */
@@ -128,19 +130,19 @@ const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 
 /** A SQLSTATE that is sent where another is due is one fault, for any error and whichever oracle notices it. */
 function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const { summary } = mismatch
-  const how = Object.values(ABOUT_SQLSTATES).find((one) => summary.startsWith(one))
+  const { code, facts } = decodeMismatch(mismatch)
+  const how = code && !facts.divergence ? storedSentence({ code }) : undefined
   const pattern = how === undefined ? plain(answers(evidence, mismatch)) : { how, inside: [] }
   const said = answersAt(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
   // A mismatch of concurrent clients has no step.
-  const sqlstate = said?.kind === 'error' ? said.sqlstate : /has SQLSTATE (\w+)/.exec(summary)?.[1]
+  const sqlstate = said?.kind === 'error' ? said.sqlstate : facts.actual
   // An error in a server's own words may be internal by nothing but its SQLSTATE.
   const isOnlyByCode =
     said?.kind === 'error' &&
     sqlstate === 'XX000' &&
-    summary.includes('became an internal') &&
+    code === 'unexpected-internal-error' &&
     !/internal|panic|runtime error|exception/i.test(said.message)
-  const isOfSqlstate = isOnlyByCode || ((said || sqlstate) && summary.includes('SQLSTATE '))
+  const isOfSqlstate = isOnlyByCode || ((said || sqlstate) && isAboutSqlstate(code))
   return isOfSqlstate ? { ...pattern, fault: `SQLSTATE ${sqlstate}` } : pattern
 }
 
@@ -150,12 +152,10 @@ export function differencePatternText({ how, type, inside }: DifferencePattern):
   return type === undefined ? how : `${type}${place}: ${how}`
 }
 
-const MISCOUNTED =
-  /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length|^no message has/
-
 /** A row with one wrong length is unreadable in whichever way its other bytes make it. */
 export function withoutStrayBytes(pattern: string): string {
-  return MISCOUNTED.test(pattern) ? 'a wrong length' : pattern
+  const { code } = decodeViolation(pattern)
+  return code === 'wrong-length' || code === 'unknown-message' ? 'a wrong length' : pattern
 }
 
 /** Replaces numbers by `n`, except in names such as UTF-8. */
@@ -194,7 +194,7 @@ function mannerIn(
       const found = valueDifferenceOf(cell.reference, cell.subject, type)
       const fault = faultOfAnyType(cell, type)
       const difference = { ...found, ...(fault !== undefined && { fault }) }
-      if (difference.how !== END_LOST) return difference
+      if (difference.how !== SYMPTOMS.truncated) return difference
       return { ...difference, limit: sizeLimit(cell.subject?.length ?? 0, 'characters') }
     }
   }
@@ -211,7 +211,10 @@ function betweenDeliveries(evidence: Evidence, mismatch: Mismatch): DifferencePa
         : []
     },
   )
-  return { ...plain('another value'), ...(new Set(counts).size > 1 && { fault: AS_NESTED_TEXT }) }
+  return {
+    ...plain('another value'),
+    ...(new Set(counts).size > 1 && { fault: FAULTS.nestedText }),
+  }
 }
 
 interface DifferingCell {
@@ -231,29 +234,30 @@ const RAW = /^\W?[\p{Cc}\xff]/u
 
 function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => foldCanonical(cell, type, BY_NAME))
-  if (ours === theirs) return 'fields in another order'
+  if (ours === theirs) return FAULTS.reorderedFields
   // Any text is a value of an opaque type, so no reader refuses these.
   if (subject?.startsWith('?"') && subject.includes(NUL) && !reference?.includes(NUL))
-    return RAW_BYTES
-  if (isUnquoted({ reference, subject }, type, inBraces)) return UNQUOTED
+    return FAULTS.rawBytes
+  if (isUnquoted({ reference, subject }, type, inBraces)) return FAULTS.unquotedElements
   // DuckDB's own text of an ARRAY has no quotes.
-  if (isUnquoted({ reference, subject }, type, listText)) return AS_NESTED_TEXT
+  if (isUnquoted({ reference, subject }, type, listText)) return FAULTS.nestedText
   const ofElements = isTextual(type) && mannerOfElements({ reference, subject })
   if (ofElements) return ofElements
   // What a server sends for NULL is unreadable in most types, and another value in a string.
   const text =
     unreadable(subject ?? '', type) ?? (reference === null && subject ? subject : undefined)
-  if (RAW.test(text ?? '')) return RAW_BYTES
-  if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return AS_NESTED_TEXT
+  if (RAW.test(text ?? '')) return FAULTS.rawBytes
+  if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return FAULTS.nestedText
   const shape = text?.replaceAll(NUMBER, 'n')
   // The number that DuckDB stores for infinity is a year that only some types can hold. In the others it cannot be read.
-  if (/^-?infinity$/.test(reference ?? '') && /n:n|^\+?n+$/.test(shape ?? '')) return FINITE
+  if (/^-?infinity$/.test(reference ?? '') && /n:n|^\+?n+$/.test(shape ?? ''))
+    return FAULTS.finiteInfinity
   // A bare number is the wrong text of many types, each for a reason of its own.
   return shape === 'n' ? undefined : shape
 }
 
 /** These show in the text of a list, whatever its elements are. */
-export const OF_ELEMENTS = ['NULL elements lost', 'empty became NULL']
+export const OF_ELEMENTS: readonly string[] = [SYMPTOMS.lostNullElements, SYMPTOMS.emptyAsNull]
 
 /** For a list of JSON or VARIANT, which is compared as a whole. */
 function mannerOfElements({ reference, subject }: DifferingCell): string | undefined {
@@ -294,12 +298,16 @@ function sameSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): readonly n
 function brokenProtocol(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const outcomes = answersAt(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
   const violation = outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
-  const pattern = plain(violation?.what ?? mismatch.summary)
+  const pattern = plain(violation?.what ?? storedSummary(mismatch))
   // The format that came, whichever was asked for or described.
   if (FORMATS.has(mismatch.subject)) return { ...pattern, fault: mismatch.subject }
   const before =
-    violation?.what.endsWith('has no place here') && outcomes[outcomes.indexOf(violation) - 1]
-  return before && before.kind === 'error' ? { ...pattern, fault: GOES_ON } : pattern
+    violation &&
+    decodeViolation(violation.what).code === 'unexpected-message' &&
+    outcomes[outcomes.indexOf(violation) - 1]
+  return before && before.kind === 'error'
+    ? { ...pattern, fault: FAULTS.continuesAfterError }
+    : pattern
 }
 
 /**
@@ -312,18 +320,20 @@ function typesText(evidence: Evidence, mismatch: Mismatch): string {
   const columns = answersAt(evidence, mismatch).flatMap(([ours]) =>
     ours?.kind === 'rows' ? ours.columns : [],
   )
-  const types = sides.map((text) => {
+  const [expected = '', actual = ''] = sides.map((text) => {
     const named = columns.find(({ name }) => text.startsWith(`${name} `))
     return text.slice(named ? named.name.length + 1 : 0).replaceAll(/\([\d, ]*\)/g, '')
   })
-  return types.join(' became ')
+  return printReplacement({ expected, actual })
 }
 
 /** The oracle `wire` sees a lost precision as two deliveries whose types differ only in their modifiers. */
-function ofPrecision({ summary, reference, subject }: Mismatch): Pick<DifferencePattern, 'fault'> {
+function ofPrecision(mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
   const bare = (types: string) => lastLine(types).replaceAll(/ modifier \d+/g, '')
-  const isLost = summary.endsWith('lost its precision') || bare(reference) === bare(subject)
-  return isLost ? { fault: 'no precision' } : {}
+  const isLost =
+    decodeMismatch(mismatch).code === 'lost-precision' ||
+    bare(mismatch.reference) === bare(mismatch.subject)
+  return isLost ? { fault: FAULTS.lostPrecision } : {}
 }
 
 function lastLine(text: string): string {
@@ -331,8 +341,10 @@ function lastLine(text: string): string {
 }
 
 /** The kind of object that differs, without its name and without names of nodes. */
-function withoutNames({ mismatch, summary }: Mismatch): string {
-  return mismatch === 'column-names' ? 'other names' : summary.replace(/:.*$/s, '')
+function withoutNames(found: Mismatch): string {
+  return found.mismatch === 'column-names'
+    ? 'other names'
+    : storedSummary(found).replace(/:.*$/s, '')
 }
 
 function moreOrFewer(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
@@ -352,10 +364,8 @@ function sizeOf(outcome: Outcome | undefined): number {
 
 function answers(evidence: Evidence, mismatch: Mismatch): string {
   const pairs = answersAt(evidence, mismatch).map((pair) => pair.map(answerKind))
-  const firstDifference = pairs.find(([ours, theirs]) => ours !== theirs)
-  return firstDifference
-    ? `${firstDifference[1]} where ${firstDifference[0]} was right`
-    : mismatch.mismatch
+  const [expected, actual] = pairs.find(([ours, theirs]) => ours !== theirs) ?? []
+  return expected && actual ? printWrongOutcome({ expected, actual }) : mismatch.mismatch
 }
 
 /** `rows`, `done`, `error catalog`, `unknown timeout`. */

@@ -1,3 +1,4 @@
+import { SYMPTOMS } from '../../compat/symptoms.js'
 import { answeredBefore, isLivenessCheck } from '../../model/after-answer.js'
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
@@ -12,7 +13,6 @@ import {
   answerKind,
   differencePattern,
   differencePatternText,
-  ENDS_AFTER_ANSWER,
   withoutStrayBytes,
 } from './difference-pattern.js'
 import { isSameTemplate, messageTemplate } from './message-template.js'
@@ -120,7 +120,8 @@ export function failsAnew(
  */
 export function mayShow(plan: Plan, reference: History, signature: MismatchSignature): boolean {
   // Without the pause, the server would end during the next candidate.
-  if (signature.pattern === ENDS_AFTER_ANSWER) return isLivenessCheck(plan, plan.steps.length - 1)
+  if (signature.pattern === SYMPTOMS.exitsAfterResponse)
+    return isLivenessCheck(plan, plan.steps.length - 1)
   const [wanted] = signature.answers
   if (signature.verbs.size === 0 || reference.records.length === 0) return true
   return plan.steps.some((step, index) => {

@@ -1,3 +1,9 @@
+import {
+  isUnreadable,
+  parseReplacement,
+  parseWrongOutcome,
+  printWrongOutcome,
+} from '../../compat/symptoms.js'
 import { isLivenessCheck } from '../../model/after-answer.js'
 import type { Evidence } from '../../model/history.js'
 import { aloneIn, type Plan } from '../../model/plan.js'
@@ -7,7 +13,6 @@ import { type Mismatch, mismatchesIn } from '../../model/verdict.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
-import { isUnreadable } from '../../values/compare/value-difference.js'
 import { withUnreadAsRows } from '../identity/difference-key.js'
 import { differencePattern } from '../identity/difference-pattern.js'
 import { messageTemplate } from '../identity/message-template.js'
@@ -107,10 +112,18 @@ export function wayOf(
   { types }: Profile,
 ): string {
   const { how } = differencePattern(evidence, mismatch, types)
-  // A nested value is lost or unreadable where one of its parts is, whichever that is.
-  const lost = isUnreadable(how) ? 'unreadable' : how.replace(/^.* became NULL$/, 'NULL')
-  const way = mismatch.mismatch === 'hang' ? lost.replace(' done ', ' rows ') : lost
-  return [mismatch.mismatch, withUnreadAsRows(way), ...errorsAt(evidence, mismatch)].join('\n')
+  return [mismatch.mismatch, generalize(how, mismatch), ...errorsAt(evidence, mismatch)].join('\n')
+}
+
+/** Removes the parts of a symptom that change when its statement is replaced by a simpler one. */
+function generalize(how: string, { mismatch }: Mismatch): string {
+  // A nested value is lost or unreadable if any of its parts is.
+  if (isUnreadable(how)) return 'unreadable'
+  if (parseReplacement(how)?.actual === 'NULL') return 'NULL'
+  const outcome = parseWrongOutcome(how)
+  if (mismatch === 'hang' && outcome?.expected === 'done')
+    return printWrongOutcome({ ...outcome, expected: 'rows' })
+  return withUnreadAsRows(how)
 }
 
 const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }

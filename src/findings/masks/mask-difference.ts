@@ -1,3 +1,4 @@
+import { storedSummary } from '../../compat/mismatches.js'
 import { typeName } from '../../judge/describe.js'
 import { misreadColumn } from '../../judge/rows/compare-rows.js'
 import { isOfRows } from '../../model/gravity.js'
@@ -120,8 +121,8 @@ function repeats(one: Mismatch, first: Mismatch): boolean {
   return one.mismatch === 'value' || one.summary === first.summary
 }
 
-function withoutReport(evidence: Evidence, record: StepRecord, { summary }: Mismatch): Evidence {
-  const reports = record.reports?.filter(({ name }) => name !== summary)
+function withoutReport(evidence: Evidence, record: StepRecord, mismatch: Mismatch): Evidence {
+  const reports = record.reports?.filter(({ name }) => name !== storedSummary(mismatch))
   const records = evidence.subject.records.with(record.stepIndex, { ...record, reports })
   return { ...evidence, subject: { ...evidence.subject, records } }
 }

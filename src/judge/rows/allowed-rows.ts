@@ -3,7 +3,13 @@ import type { Column, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { ColumnRule } from '../../model/statement.js'
 import { parseDuckType } from '../../types/duck-type.js'
-import { type Difference, describeChange, describeRow, describeRows } from '../describe.js'
+import {
+  type Difference,
+  describeChange,
+  describeRow,
+  describeRows,
+  rowFacts,
+} from '../describe.js'
 import type { Determined } from '../determined/determine.js'
 import { applyRules, type ListedValue } from './cell-rule.js'
 import { type ComparableRows, comparableRows } from './cells.js'
@@ -72,6 +78,7 @@ function outsidePart(
   const wrong = count === 1 ? 'is not the one row' : `is none of the ${count} rows`
   return {
     mismatch: 'value',
+    code: 'wrong-value',
     summary: `(${describeRow(row)}) ${wrong} that may stand there`,
     reference: `${part.to - part.from} of these rows:\n${describeRows(columns, part.rows)}`,
     subject: describeRows(columns, [row]),
@@ -103,9 +110,12 @@ function unlisted(
   const shown = diff.onlyReference.map((row) =>
     row.map((cell, index) => (lists.includes(index) ? `one of ${cell}` : cell)),
   )
+  const pair = [shown[0] ?? [], diff.onlySubject[0] ?? []] as const
   return {
     mismatch: 'value',
-    summary: describeChange(columns, [shown[0] ?? [], diff.onlySubject[0] ?? []]),
+    code: 'wrong-value',
+    facts: rowFacts(pair),
+    summary: describeChange(columns, pair),
     reference: describeRows(columns, shown),
     subject: describeRows(columns, diff.onlySubject),
   }
@@ -126,6 +136,7 @@ function otherNumbers(
     const column = columns.slice(index, index + 1)
     return {
       mismatch: 'value',
+      code: 'wrong-value',
       summary: `column ${column[0]?.name} numbers the rows in another way`,
       reference: describeRows(column, diff.onlyReference),
       subject: describeRows(column, diff.onlySubject),

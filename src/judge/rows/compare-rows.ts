@@ -6,7 +6,14 @@ import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { isFittingOid } from '../../types/fitting-oid.js'
 import { OID, pgTypeOf, sharedKind } from '../../types/sql-types.js'
 import { misreadModifier } from '../../types/type-modifier.js'
-import { type Difference, describeChange, describeRows, typeName } from '../describe.js'
+import {
+  type Described,
+  type Difference,
+  describeChange,
+  describeRows,
+  rowFacts,
+  typeName,
+} from '../describe.js'
 import type { Determined, Ties } from '../determined/determine.js'
 import { sortKeys, tieGroups } from '../determined/tie-groups.js'
 import { compareAllowed } from './allowed-rows.js'
@@ -62,25 +69,24 @@ function unknownTypes(columns: readonly Column[]): readonly Ignored[] {
 
 function compareColumns(reference: readonly Column[], subject: readonly Column[], rules: RowRules) {
   if (reference.length !== subject.length) {
-    return difference('type', 'the number of columns differs', [
-      columns(reference),
-      columns(subject),
-    ])
+    return difference(
+      'type',
+      { code: 'wrong-column-count', summary: 'the number of columns differs' },
+      [columns(reference), columns(subject)],
+    )
   }
   for (const [index, column] of reference.entries()) {
     const other = subject[index] as Column
     if (isUndescribed(other)) continue
     if (isWrittenName(column.name) && column.name !== other.name) {
-      return difference('column-names', `column ${index + 1} has another name`, [
+      const summary = `column ${index + 1} has another name`
+      return difference('column-names', { code: 'wrong-column-name', summary }, [
         column.name,
         other.name,
       ])
     }
     const fault = typeFault(column, other, rules)
-    if (fault !== undefined) {
-      const summary = `column ${column.name} has another type${fault}`
-      return difference('type', summary, [typeName(column.type), typeName(other.type)])
-    }
+    if (fault) return difference('type', fault, [typeName(column.type), typeName(other.type)])
     const misread = misreadColumn(column, other)
     if (misread) return misread
   }
@@ -104,23 +110,28 @@ export function misreadColumn({ name, type: left }: Column, { type: right }: Col
   if (misread === undefined) return undefined
   const said = `a type with the modifier ${right.modifier}`
   const summary = `column ${name} has ${said}, from which clients read ${misread}`
-  return difference('type', summary, [left.name, said])
+  return difference('type', { code: 'wrong-type-modifier', summary }, [left.name, said])
 }
 
-/** What a client makes of a wrong type, as the end of a sentence that may be empty; undefined for a right type. */
-function typeFault(reference: Column, subject: Column, rules: RowRules): string | undefined {
+/** Describes a wrong column type and what clients make of it; undefined if the type is right. */
+function typeFault(reference: Column, subject: Column, rules: RowRules): Described | undefined {
+  const summary = `column ${reference.name} has another type`
+  const wrong: Described = { code: 'wrong-column-type', summary }
   const [left, right] = [reference.type, subject.type]
   if (left.kind === 'duckdb' && right.kind === 'duckdb') {
-    return left.name === right.name ? undefined : ''
+    return left.name === right.name ? undefined : wrong
   }
-  if (left.kind === 'pg' && right.kind === 'pg') return left.oid === right.oid ? undefined : ''
+  if (left.kind === 'pg' && right.kind === 'pg') return left.oid === right.oid ? undefined : wrong
   if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
   const type = parseDuckType(left.name)
   const declared = rules.profile.types.get(typeKey(type))
-  if (declared && !declared.oids.includes(right.oid)) return ''
-  if (!declared && !isFittingOid(type, right.oid)) return `: clients read ${readAs(right.oid)}`
+  if (declared && !declared.oids.includes(right.oid)) return wrong
+  if (!declared && !isFittingOid(type, right.oid))
+    return { ...wrong, summary: `${summary}: clients read ${readAs(right.oid)}` }
   const isBare = type.id === 'DECIMAL' && right.oid === OID.numeric && right.modifier < 0
-  return isBare && rules.hasPrecisions ? ': it has lost its precision' : undefined
+  return isBare && rules.hasPrecisions
+    ? { code: 'lost-precision', summary: `${summary}: it has lost its precision` }
+    : undefined
 }
 
 /** PostgreSQL's type by which clients parse a column; text for an OID that they do not know. */
@@ -142,11 +153,16 @@ function wrongFormat(subject: Rows, sent: Rows): Difference | undefined {
     const came = sent.columns[index]?.type
     if (type.kind !== 'pg' || came?.kind !== 'pg') continue
     const [said = 'text', really = 'text'] = [type.format, came.format]
+    const facts = { expected: said, actual: really }
     if (type.isUnasked && really === 'binary')
-      return difference('protocol', BINARY_UNASKED, ['text', 'binary'])
+      return difference(
+        'protocol',
+        { code: 'unrequested-binary', facts: { actual: really }, summary: BINARY_UNASKED },
+        ['text', 'binary'],
+      )
     if (said === really) continue
     const summary = `results are described as ${said} and come as ${really}`
-    return difference('protocol', summary, [said, really])
+    return difference('protocol', { code: 'misdescribed-format', facts, summary }, [said, really])
   }
   return undefined
 }
@@ -192,17 +208,23 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
     sides.map((rows) => describeRows(columns, rows))
   if (diff.kind === 'order') {
     const summary = `the rows are the same but row ${diff.rowIndex + 1} stands elsewhere`
-    return difference('order', summary, shown([left, right]))
+    return difference('order', { code: 'wrong-order', summary }, shown([left, right]))
   }
   const sides = shown([diff.onlyReference, diff.onlySubject])
   if (left.length !== right.length) {
     return difference('row-count', counts(left.length, right.length), sides)
   }
-  return difference('value', describeChange(columns, firstPair(diff, columns), tolerant), sides)
+  const pair = firstPair(diff, columns)
+  const summary = describeChange(columns, pair, tolerant)
+  return difference('value', { code: 'wrong-value', facts: rowFacts(pair), summary }, sides)
 }
 
-function counts(reference: number, subject: number): string {
-  return `the reference has ${reference} row${reference === 1 ? '' : 's'}, the subject ${subject}`
+function counts(reference: number, subject: number): Described {
+  return {
+    code: 'wrong-row-count',
+    facts: { expected: `${reference}`, actual: `${subject}` },
+    summary: `the reference has ${reference} row${reference === 1 ? '' : 's'}, the subject ${subject}`,
+  }
 }
 
 function columns(list: readonly Column[]): string {
@@ -211,10 +233,10 @@ function columns(list: readonly Column[]): string {
 
 function difference(
   mismatch: Difference['mismatch'],
-  summary: string,
+  described: Described,
   [reference, subject]: readonly string[],
 ): Difference {
-  return { mismatch, summary, reference: reference ?? '', subject: subject ?? '' }
+  return { mismatch, ...described, reference: reference ?? '', subject: subject ?? '' }
 }
 
 /** Keys must be equal place by place, rows with equal keys as a bag. Of a group that LIMIT may cut, only keys count. */

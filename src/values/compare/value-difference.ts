@@ -1,3 +1,4 @@
+import { SYMPTOMS } from '../../compat/symptoms.js'
 import type { Cell } from '../../model/outcome.js'
 import { type DuckType, typeKey } from '../../types/duck-type.js'
 import { misreadValue } from '../postgres/column-reader.js'
@@ -53,7 +54,8 @@ export interface ValueDifference {
 /** How the subject's canonical cell differs from the reference's. One that could not be decoded is named as such. */
 export function valueDifferenceOf(reference: Cell, subject: Cell, type: DuckType): ValueDifference {
   const meant = subject === null ? undefined : misreadValue(subject, type)
-  if (meant !== undefined && meant === reference) return { ...innermost(type), how: MISREAD }
+  if (meant !== undefined && meant === reference)
+    return { ...innermost(type), how: SYMPTOMS.misread }
   if (meant !== undefined) return valueDifferenceOf(reference, meant, type)
   const [left, right] = [valueTree(reference, type), valueTree(subject, type)]
   if (left && right) return differenceOf(left, right, { type, inside: [] })
@@ -61,13 +63,7 @@ export function valueDifferenceOf(reference: Cell, subject: Cell, type: DuckType
   return { ...innermost(type), how }
 }
 
-/** The value is there, in a text that clients misread. */
-const MISREAD = 'misread by clients'
-
-/** Whether a difference says that clients cannot read the text as the value. */
-export function isUnreadable(how: string): boolean {
-  return /became (?:no value|an empty text)$/.test(how) || how.endsWith(MISREAD)
-}
+export { isUnreadable } from '../../compat/symptoms.js'
 
 interface NestedType {
   readonly type: DuckType
@@ -131,7 +127,7 @@ function rearranged(ours: readonly Child[], theirs: readonly Child[]): string | 
   if (right.length < left.length) {
     const withoutNulls = ours.filter(({ value }) => value.kind !== 'leaf' || value.cell !== null)
     const kept = withoutNulls.map(({ value }) => JSON.stringify(value))
-    return kept.join() === right.join() ? 'NULL elements lost' : 'elements lost'
+    return kept.join() === right.join() ? SYMPTOMS.lostNullElements : 'elements lost'
   }
   if (right.length > left.length) return 'elements added'
   const isMoved = left.toSorted().join() === right.toSorted().join() && left.join() !== right.join()
@@ -160,12 +156,9 @@ function scalarManner(left: string, right: string, type: DuckType): string {
   return textManner(left, right)
 }
 
-/** A text without its end, whatever its length. */
-export const END_LOST = 'end lost'
-
 /** Deliberately coarse, so that it does not depend on the length. An empty BLOB counts as a lost end. */
 function textManner(left: string, right: string): string {
-  if (right === '\\x' || left.startsWith(right)) return END_LOST
+  if (right === '\\x' || left.startsWith(right)) return SYMPTOMS.truncated
   if (left.trim() === right) return 'spaces lost'
   if (left.endsWith(right)) return 'beginning lost'
   return right.includes(left) ? 'something added' : 'another text'

@@ -1,0 +1,62 @@
+/** Reads the one-line outcomes and the protocol violations that event logs and known differences store. */
+import { UNFINISHED } from '../model/outcome.js'
+
+export interface StoredError {
+  readonly errorClass: string
+  /** The server's own message. */
+  readonly message: string
+  /** The class, the SQLSTATE and the message. */
+  readonly text: string
+}
+
+/** Reads `error catalog 42P01: no such table`; undefined for any other outcome. */
+export function parseError(outcome = ''): StoredError | undefined {
+  const [, text, errorClass = ''] = /^error (([\w-]*).*)$/s.exec(outcome) ?? []
+  if (text === undefined) return undefined
+  return { errorClass, message: text.replace(/^[^:]*: /, '').trim(), text }
+}
+
+/** Whether any statement of a step failed. */
+export function hasError(outcomes = ''): boolean {
+  return /(?:^|; )error /.test(outcomes)
+}
+
+/** The error that a server sent before it closed the connection. */
+export function parseFatalError(outcomes = ''): StoredError | undefined {
+  return parseError(/^(.*); unknown /.exec(outcomes)?.[1])
+}
+
+export function isProcessCrash(outcome: string): boolean {
+  return outcome.includes('(crash)')
+}
+
+/** Whether a response had begun when it timed out. */
+export function isUnfinished(outcome: string): boolean {
+  return outcome.includes(UNFINISHED)
+}
+
+export type ViolationCode =
+  | 'unexpected-message'
+  | 'unknown-message'
+  | 'wrong-length'
+  | 'copy-not-started'
+  | 'other'
+
+const VIOLATIONS: readonly (readonly [ViolationCode, RegExp])[] = [
+  ['unexpected-message', /has no place here$/],
+  ['unknown-message', /^no message has/],
+  ['wrong-length', /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length/],
+  ['copy-not-started', /COPY TO STDOUT that has not begun/],
+]
+
+export interface DecodedViolation {
+  readonly code: ViolationCode
+  /** The type byte of the offending message, such as `Z`. */
+  readonly messageType: string | undefined
+}
+
+/** Decodes `Violation.what`, which is part of finding ids. */
+export function decodeViolation(what: string): DecodedViolation {
+  const [code = 'other'] = VIOLATIONS.find(([, pattern]) => pattern.test(what)) ?? []
+  return { code, messageType: /type '(.)'/.exec(what)?.[1] }
+}

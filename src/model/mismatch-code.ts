@@ -1,0 +1,175 @@
+/**
+ * The anomalies that the built-in oracles report. Event logs and expectations store these codes, so a code is never renamed or
+ * reused. Program logic reads a mismatch's code and facts; its summary is only for people.
+ */
+export const MISMATCH_CODES = [
+  // The outcome of a statement.
+  'unexpected-error',
+  'missing-error',
+  'unexpected-result-set',
+  'missing-result-set',
+  'missing-results',
+  'truncated-by-cancel',
+  'wrong-outcome',
+  // Errors.
+  'wrong-error-class',
+  'unexpected-internal-error',
+  'sqlstate-internal',
+  'sqlstate-unsupported',
+  'sqlstate-shared',
+  'sqlstate-missing',
+  'sqlstate-inconsistent',
+  // Columns and rows.
+  'wrong-column-count',
+  'wrong-column-name',
+  'wrong-column-type',
+  'wrong-type-modifier',
+  'lost-precision',
+  'wrong-row-count',
+  'wrong-value',
+  'wrong-order',
+  'wrong-affected-rows',
+  // The protocol.
+  'wrong-tag',
+  'wrong-status',
+  'protocol-violation',
+  'unrequested-binary',
+  'misdescribed-format',
+  'late-responses',
+  // Crashes and hangs.
+  'no-response',
+  'endless-response',
+  'process-died',
+  'database-invalidated',
+  'connect-failed',
+  'connection-closed',
+  'outage-exit',
+  'outage-disconnect',
+  'outage-freeze',
+  'outage-invalidated',
+  'internal-error',
+  'server-report',
+  // The final state and DuckLake catalogs.
+  'wrong-final-state',
+  'nodes-diverge',
+  'database-missing',
+  'database-unexpected',
+  'database-lists-diverge',
+  'catalog-invariant',
+  'catalog-table-missing',
+  // Queries that must agree with each other.
+  'filter-count',
+  'where-partition',
+  'having-partition',
+  'distinct-partition',
+  'aggregate-partition',
+  'constant-folding',
+  'setting-changes-result',
+  'setting-causes-error',
+  // Concurrent writes.
+  'lost-write',
+  'duplicate-write',
+  'rejected-write-visible',
+  'unwritten-value',
+  'unwritten-state',
+  'own-write-invisible',
+  'stale-read',
+  'duplicate-counter-value',
+  'real-time-order',
+  'invalid-write-response',
+  // Isolation anomalies.
+  'aborted-read',
+  'lost-update',
+  'vanished-write',
+  'intermediate-read',
+  'non-repeatable-read',
+  'wrong-sum',
+  'non-monotonic-read',
+  'dirty-write',
+  'circular-information-flow',
+  'read-skew',
+  'long-fork',
+  'write-skew',
+  // DuckLake commits.
+  'moved-commit',
+  'duplicate-snapshot',
+  'broken-commit-order',
+  'uncommitted-read',
+  'failed-commit-acknowledged',
+  'race-without-winner',
+  'race-error-not-retryable',
+  'race-sqlstate',
+  'copy-rejected',
+  // Sessions, resources and availability.
+  'session-state-inherited',
+  'session-state-not-discarded',
+  'session-state-lost',
+  'session-object-exists',
+  'resource-leak',
+  'stall',
+  'no-recovery',
+  'no-takeover',
+  'writes-not-resumed',
+] as const
+
+export type MismatchCode = (typeof MISMATCH_CODES)[number]
+
+/** Whether an error is right except for its SQLSTATE. */
+export function isAboutSqlstate(code: MismatchCode | undefined): boolean {
+  return (
+    code === 'sqlstate-internal' ||
+    code === 'sqlstate-unsupported' ||
+    code === 'sqlstate-shared' ||
+    code === 'race-sqlstate'
+  )
+}
+
+/** The variable parts of a mismatch, as data. Its code determines which of them are set. */
+export interface MismatchFacts {
+  /** Subdivides the code, and contains no value of the case: an invariant's id, a leaked resource, a kind of object. */
+  readonly variant?: string
+  /** The column, object, operation or injected fault that the mismatch is about. */
+  readonly name?: string
+  /** Text that identifies the mismatch further, such as a server's error message. */
+  readonly detail?: string
+  /** A row count, error class, SQLSTATE, transaction status or format. */
+  readonly expected?: string
+  readonly actual?: string
+  /** The printed cells of one wrong row. Absent if the row is too long for a headline. */
+  readonly expectedRow?: readonly string[]
+  readonly actualRow?: readonly string[]
+  /** Row counts that contradict each other. */
+  readonly counts?: readonly string[]
+  /** The two nodes whose final states differ. */
+  readonly nodes?: readonly string[]
+  /** The two protocol modes in which the subject gave different results for one statement. */
+  readonly modes?: readonly string[]
+  /** The commit from which concurrent writers diverge from their serial replay, and the summary of that difference alone. */
+  readonly divergence?: {
+    readonly snapshot: number
+    readonly writer?: string
+    readonly summary: string
+  }
+  /** Set if the expected result follows from a rule of PostgreSQL, and standalone DuckDB cannot confirm it. */
+  readonly postgresRule?: PostgresRule
+}
+
+export const POSTGRES_RULES = [
+  'command-tag',
+  'transaction-status',
+  'batch',
+  'copy',
+  'type-oid',
+  'value-format',
+  'sqlstate',
+  'message-flow',
+  'translated-sql',
+] as const
+
+export type PostgresRule = (typeof POSTGRES_RULES)[number]
+
+/** What went wrong, independent of any wording. */
+export interface Anomaly {
+  readonly code: MismatchCode
+  readonly facts?: MismatchFacts
+}

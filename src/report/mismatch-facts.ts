@@ -1,0 +1,31 @@
+import { z } from 'zod'
+import { type MismatchFacts, POSTGRES_RULES } from '../model/mismatch-code.js'
+
+const texts = z.array(z.string()).readonly()
+
+const factsSchema = z
+  .object({
+    variant: z.string(),
+    name: z.string(),
+    detail: z.string(),
+    expected: z.string(),
+    actual: z.string(),
+    expectedRow: texts,
+    actualRow: texts,
+    counts: texts,
+    nodes: texts,
+    modes: texts,
+    divergence: z.object({
+      snapshot: z.number(),
+      writer: z.string().optional(),
+      summary: z.string(),
+    }),
+    postgresRule: z.enum(POSTGRES_RULES).optional().catch(undefined),
+  } satisfies Record<keyof MismatchFacts, z.ZodType>)
+  .partial()
+
+/** The code and facts of a logged mismatch. A custom oracle may use these property names for other data, which is dropped. */
+export const anomalyFields = {
+  code: z.string().optional().catch(undefined).optional(),
+  facts: factsSchema.optional().catch(undefined).optional(),
+}
