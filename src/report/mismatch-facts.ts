@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { type MismatchFacts, POSTGRES_RULES } from '../model/mismatch-code.js'
 
 const texts = z.array(z.string()).readonly()
