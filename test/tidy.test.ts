@@ -22,6 +22,7 @@ const LAYERS = [
   ['trial'],
   ['findings'],
   ['campaign', 'config', 'probe'],
+  ['expectations'],
   ['cli'],
   ['index.ts'],
 ] as const

@@ -33,6 +33,10 @@ export const differential = defineOracle({
   summary:
     'Reference and subject give the same outcome for every statement: columns, types, rows, counts, error class, status.',
   judge: (evidence, profile) => judgeSteps(evidence, profile),
+  judgeEachStep: (evidence, profile) => {
+    const rules = { profile, hasPrecisions: sendsPrecisions(evidence.subject, profile) }
+    return evidence.plan.steps.map((_, stepIndex) => judgeStepOnce(evidence, stepIndex, rules))
+  },
 })
 
 /** A step that may differ only because of an earlier one is ignored. One that cannot be judged prevents agreement. */

@@ -10,6 +10,7 @@ const IN_COMMON = {
   'version of goldeneye': ({ tool }) => tool,
   'list of workloads': ({ workloads }) => workloads.join(', '),
   'number of cases': ({ budget }) => budget.cases,
+  'recorded suite': ({ config }) => config.suite,
   'number of shards': ({ config }) => shardOf(config)?.of,
 } satisfies Record<string, (started: EventOf<'run-started'>) => unknown>
 

@@ -2,6 +2,7 @@ import { type Dirent, existsSync, readdirSync, realpathSync, statSync } from 'no
 import { basename, dirname, extname, join } from 'node:path'
 import { canLoad, isFolder } from '../cases/import/load.js'
 import { whyUnreadable } from '../files/read-bytes.js'
+import { SUITE_MANIFEST } from '../model/case.js'
 import { UsageError } from '../model/errors.js'
 
 const FINDING_ID = /^GE-[0-9a-f]{8}$/
@@ -83,7 +84,8 @@ const OF_OTHERS: ReadonlySet<string> = new Set(['node_modules', '.git'])
 /** Paths relative to the folder. Each real folder is read once, because links may lead to it twice or form a circle. */
 function filesBelow(folder: string, seen: Set<string>): readonly string[] {
   const real = realpathSync(folder)
-  if (seen.has(real)) return []
+  // A recorded suite is not part of the corpus around it, so `corpus minimize` must not see its cases.
+  if (seen.has(real) || existsSync(join(folder, SUITE_MANIFEST))) return []
   seen.add(real)
   const entries = entriesOf(folder).filter(({ name }) => !OF_OTHERS.has(name))
   const isBelow = (entry: Dirent) =>

@@ -6,7 +6,7 @@ import { readTextFile } from './read-text.js'
 
 /** A kind of JSON file that goldeneye writes. Its first entry is `"goldeneye": "<kind> <format>"`. */
 export interface GoldeneyeFile {
-  readonly kind: 'contract' | 'profile' | 'guidance'
+  readonly kind: 'contract' | 'profile' | 'guidance' | 'suite'
   /** The newest version of the format that this goldeneye reads. */
   readonly format: number
   readonly writtenBy: string

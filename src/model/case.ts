@@ -18,3 +18,6 @@ export interface CaseHeader {
   /** Set in cases under corpus/known: the difference that this case shows is accepted. */
   readonly known?: Known
 }
+
+/** The file that marks a folder as a suite of `goldeneye check`. */
+export const SUITE_MANIFEST = 'goldeneye-suite.json'

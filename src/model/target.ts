@@ -25,6 +25,8 @@ export interface Limits {
   readonly signal?: AbortSignal
   /** After a timeout the plan runs again, and only that run is judged. */
   readonly isRetried?: boolean
+  /** The timeout is not shortened after an earlier hang. */
+  readonly isTimeoutFixed?: boolean
 }
 
 /** Where one case runs. All schemas and databases that it creates begin with `schema`, and are dropped afterwards. */

@@ -105,6 +105,8 @@ export interface Oracle {
   /** Whether there is anything to judge. If not, the case counts neither as agreement nor as inconclusive. */
   appliesTo?(evidence: Evidence, profile: Profile): boolean
   judge(evidence: Evidence, profile: Profile): Verdict
+  /** For the oracle that compares both sides step by step: a verdict for every step, even after a mismatch. */
+  judgeEachStep?(evidence: Evidence, profile: Profile): readonly Verdict[]
 }
 
 export function agree(ignored: readonly Ignored[] = []): Agree {

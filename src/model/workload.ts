@@ -42,6 +42,8 @@ export interface Workload {
   /** The names of the functions that its statements can call, so that a report can name those that were never called. */
   readonly functions?: () => readonly string[]
   readonly programs?: readonly Program[]
+  /** Its cases move a lot of data, so a recorded suite stores only a few of them. */
+  readonly isLarge?: true
   /** It makes DuckLake catalogs, of the version in the context where there is one. */
   readonly makesLakes?: boolean
   /** Its cases are long, so a run that has others, too, runs only one of them. */

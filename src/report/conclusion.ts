@@ -1,6 +1,8 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
 import { type CaseTables, isQuestion, questionsIn } from './case-tables.js'
+import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
+import { type CheckSummary, hasFailed } from './checks/check-summary.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { TextColour } from './console/paint.js'
 import type { Claim, CountedReason, EventOf } from './events.js'
@@ -32,6 +34,8 @@ export const LOOKS: Readonly<
 
 export interface ConclusionFacts extends CaseTables, WithReference {
   readonly findings: readonly FindingSummary[]
+  /** If set, check results decide the verdict, and findings only explain it. */
+  readonly checks?: CheckSummary
   readonly claims: readonly Claim[]
   readonly open: readonly unknown[]
   /** Mismatches whose case did not finish. */
@@ -66,11 +70,13 @@ export function exitCodeOf(
     const exitCode = ending.signal === 'SIGINT' ? 130 : 143
     return { exitCode, reason: `stopped by ${ending.signal}` }
   }
+  const { checks } = evidence
+  if (checks && hasFailed(checks)) return { exitCode: 1, reason: formatCheckVerdict(checks) }
   const count = evidence.findings.filter(isCounted).length
   if (count > 0) return { exitCode: 1, reason: plural(count, 'finding') }
   const doubt = whyInconclusive(evidence)
   if (doubt !== undefined) return { exitCode: 3, reason: doubt.reason }
-  return { exitCode: 0, reason: whyAgree(evidence) }
+  return { exitCode: 0, reason: checks ? formatCheckVerdict(checks) : whyAgree(evidence) }
 }
 
 /** If the log has no end, the conclusion says so, and the exit code is computed from the events. */
@@ -83,12 +89,16 @@ export function conclude(
   const isPlain = verdict === 'agree' || verdict === 'findings'
   const prefix = isPlain ? '' : `${verdict === 'our-bug' ? 'a bug in goldeneye' : verdict}: `
   const why = prefix === '' ? '' : `${reason}; `
-  const conclusion = `${prefix}${why}${countSentence(evidence)}`
+  const conclusion = evidence.checks
+    ? `${prefix}${reason}; ${formatCheckCounts(evidence.checks)}`
+    : `${prefix}${why}${countSentence(evidence)}`
   // `next`: what to do about findings, or if the run proves nothing.
   return { verdict, exitCode, reason, conclusion, next: nextStep(evidence, verdict) }
 }
 
 function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | undefined {
+  if (evidence.checks && (verdict === 'findings' || verdict === 'agree'))
+    return suggestNextStep(evidence.checks)
   if (verdict === 'findings') return howToAccept(evidence.findings)
   if (verdict !== 'inconclusive') return undefined
   return whyInconclusive(evidence)?.next ?? 'run it again: what the log holds would agree'
@@ -130,6 +140,7 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
     const next = `look why ${first.target} ended, start it again, and run this once more`
     return { reason: `${first.target} is lost: ${first.reason}`, next }
   }
+  if (evidence.checks) return findMissingEvidence(evidence.claims)
   if (canary === false) {
     const { executedOnBoth, statements } = evidence.totals
     if (executedOnBoth < statements * EXECUTED_MIN) {

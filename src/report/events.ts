@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { TargetFacts } from '../model/target.js'
 import { VALUE_FORMATS } from '../model/value-format.js'
+import { caseChecked, checksStarted, subjectDied } from './checks/check-events.js'
 
 /** The major version of the event log. A reader upgrades older events one version at a time, and rejects newer ones. */
 export const EVENT_VERSION = 1
@@ -274,6 +275,8 @@ const findingClosed = z.object({
   observed: z.string().optional(),
   case: z.string(),
   originalCase: z.string(),
+  /** For a regression: the check that regressed. Its statement may have older failures too. */
+  headline: z.string().optional(),
   /** The smallest case as a sqllogictest file with the reference's answers. */
   test: z.string().optional(),
   mismatch: mismatchSchema,
@@ -429,6 +432,9 @@ const bodySchema = z.discriminatedUnion('type', [
   faultsCaused,
   caseFinished,
   caseNotRun,
+  checksStarted,
+  caseChecked,
+  subjectDied,
   mismatchSeen,
   findingOpened,
   findingConfirmed,

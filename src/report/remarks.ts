@@ -2,6 +2,7 @@ import { clip } from '../model/clip.js'
 import { readWay } from '../model/value-format.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
 import { addUp, type OracleSummary, sum } from './case-tables.js'
+import { listCheckRemarks } from './checks/check-format.js'
 import { failedText, isUnreadable } from './conclusion.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
@@ -63,6 +64,7 @@ export function remarksOf(
     // Pages have all of each finding.
     ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
     ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
+    ...listCheckRemarks(summary.checks).map(({ title, lines, mark }): Row => [title, lines, mark]),
     ['Versions', [versionsText(summary)], ''],
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],

@@ -134,6 +134,7 @@ export function reportJson(summary: RunSummary, folder: string) {
     claims: summary.claims,
     ...{ totals, oracles, workloads, groups, open, unfollowed, known, ignored },
     ...{ skipped, simplified, clients, loads, notRun, incidents, lost },
+    ...(summary.checks && { checks: summary.checks }),
     findings: findings.map((one) => ({
       ...{ ...one, isCounted: isCounted(one) },
       replay: replayLines(started, one, folder),

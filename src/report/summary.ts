@@ -1,6 +1,7 @@
 import { UsageError } from '../model/errors.js'
 import { groupBy } from '../model/group-by.js'
 import { caseTables } from './case-tables.js'
+import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
 import { conclude } from './conclusion.js'
 import { type EventOf, type EventType, factsOf, type RunEvent } from './events.js'
 import { casesWithFaults } from './faults.js'
@@ -23,9 +24,14 @@ export function summarize(events: readonly RunEvent[]) {
   const waited = largestGroups(of(events, 'clients-waited'))
   const finished = of(events, 'case-finished')
   const notRun = unrepeated(of(events, 'case-not-run'))
+  const checks = summarizeChecks(events)
+  const tables = caseTables(finished, waited)
   const parts = {
-    claims: listClaims({ stated: of(events, 'claim'), finished, notRun }),
-    ...caseTables(finished, waited),
+    checks,
+    claims: checks
+      ? listCheckClaims(checks, tables.totals)
+      : listClaims({ stated: of(events, 'claim'), finished, notRun }),
+    ...tables,
     waited,
     faults: casesWithFaults(of(events, 'faults-caused'), of(events, 'case-finished')),
     ...groupFindings(events),

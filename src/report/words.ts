@@ -114,9 +114,12 @@ export function otherFilesText(first: FindingSummary, summary: WithFiles): strin
 }
 
 /** What to do next. `known add` needs `--out` to find a run that is not in the folder `reports`. */
-export function nextText({ next, verdict }: RunSummary, folder: string): string | undefined {
+export function nextText(
+  { next, verdict, checks }: RunSummary,
+  folder: string,
+): string | undefined {
   const out = dirname(folder)
-  const isElsewhere = next !== undefined && verdict === 'findings' && out !== 'reports'
+  const isElsewhere = next !== undefined && verdict === 'findings' && !checks && out !== 'reports'
   return isElsewhere ? `${next} --out ${shellWord(out)}` : next
 }
 

@@ -69,7 +69,7 @@ export class AnswerTimes {
   }
 
   private limit(statement: Statement, limits: Limits): number {
-    if (this.silent.size === 0) return Infinity
+    if (this.silent.size === 0 || limits.isTimeoutFixed) return Infinity
     const ms = this.silent.has(statement.sql)
       ? AGAIN_MS
       : Math.max(ANSWER_MS_MIN, this.slowestMs(sizeOf(statement)) * SLOWER_MAX)

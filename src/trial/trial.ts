@@ -53,6 +53,8 @@ export interface TrialSettings extends SubjectListeners {
   readonly repeatsReference?: boolean
   /** Whether the subject runs a plan once more after a hang. Set while another mismatch is sought, of which that run says nothing. */
   readonly retriesHang?: boolean
+  /** Whether every statement gets the full timeout, even after an earlier hang. */
+  readonly isTimeoutFixed?: boolean
   /** Observers for the execution of a plan, one for each side. */
   readonly watches?: { readonly reference: ExecutionObserver; readonly subject: ExecutionObserver }
 }
@@ -294,7 +296,12 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
   const isRetried = settings.retriesHang && !profile && !plan.clients && !target.writersWait
   return {
     scope,
-    limits: { timeoutMs: settings.timeoutMs, signal: settings.signal, isRetried },
+    limits: {
+      timeoutMs: settings.timeoutMs,
+      signal: settings.signal,
+      isRetried,
+      isTimeoutFixed: settings.isTimeoutFixed,
+    },
     nowNs: settings.nowNs,
     readState: oracles.some((oracle) => oracle.readsState === true),
     checks: checksOf(plan, target, side),

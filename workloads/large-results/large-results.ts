@@ -122,6 +122,7 @@ const CLOSING_STEPS = 4
 export const largeResults = defineWorkload({
   name: 'large-results',
   summary: 'Results around the sizes of buffers and pages: many rows, many columns, long cells.',
+  isLarge: true,
   requires: [],
   features: featuresOf('large-results'),
   plan: (context) =>

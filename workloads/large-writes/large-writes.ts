@@ -9,6 +9,7 @@ export const largeWrites = defineWorkload({
   name: 'large-writes',
   summary:
     'Writes of 100 000 rows or of a megabyte, and rows that are written a thousand times, read on another node.',
+  isLarge: true,
   requires: ['multi-session', 'schemas'],
   features: featuresOf('large-writes'),
   plan: (context) =>

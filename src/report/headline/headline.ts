@@ -6,7 +6,7 @@ import { statementKind } from '../../sql/statement-kind.js'
 import type { EventMismatch, EventOf, EventStep } from '../events.js'
 import { withMessageNames } from '../message-names.js'
 import { plural } from '../numbers.js'
-import { oneLine } from '../visible.js'
+import { oneLine, visible } from '../visible.js'
 import { hangText, lostText, notCancelled, outcomeText, wrongErrorText } from './error-words.js'
 import { listed, reachOf } from './reach.js'
 import {
@@ -31,6 +31,7 @@ const OF_WRITERS = /^at snapshot (\d+).*? it parts from its serial replay: (.*)$
 
 /** What a headline is made from: the mismatch of the smallest case, its steps, and the other ways in which it showed. */
 export interface Headlined {
+  readonly headline?: string
   readonly oracle?: string
   readonly mismatch: EventMismatch
   readonly steps?: readonly EventStep[]
@@ -52,6 +53,7 @@ export interface Headlined {
 
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
 export function headlineOf(asLogged: Headlined): string {
+  if (asLogged.headline !== undefined) return visible(asLogged.headline)
   const [, snapshot, summary = asLogged.mismatch.summary] =
     OF_WRITERS.exec(asLogged.mismatch.summary) ?? []
   const finding = { ...asLogged, mismatch: { ...asLogged.mismatch, summary } }

@@ -1,5 +1,7 @@
 import junitModule, { type Builder, type TestSuite } from 'junit-report-builder'
 import type { OracleSummary, WorkloadSummary } from '../case-tables.js'
+import { formatChange } from '../checks/check-format.js'
+import { countFailing } from '../checks/check-summary.js'
 import { type FindingSummary, isCounted, uncountedText } from '../findings.js'
 import { knownText, seenKnown } from '../known.js'
 import { plural } from '../numbers.js'
@@ -28,7 +30,26 @@ export function junitXml(summary: RunSummary, folder: string): string {
   }
   for (const event of summary.notRun) notRunTest(builder.testSuite(), event)
   knownSuite(builder, summary)
+  addCheckedCases(builder, summary)
   return builder.build()
+}
+
+/** One test for each case of a suite. The names are the same in every run. */
+function addCheckedCases(builder: Builder, { checks }: RunSummary): void {
+  if (!checks) return
+  const suite = builder.testSuite().name('checks')
+  for (const { name, counts, changes } of checks.cases) {
+    const test = suite.testCase().className('checks').name(xmlSafe(name))
+    const lines = changes.map((change) => xmlSafe(`${change.kind}: ${formatChange(name, change)}`))
+    if (countFailing(counts, checks) > 0) test.failure(lines[0]).stacktrace(lines.join('\n'))
+    else if (lines.length > 0) test.standardOutput(lines.join('\n'))
+  }
+  if (checks.death !== undefined)
+    suite
+      .testCase()
+      .className('checks')
+      .name('the subject keeps running')
+      .failure(xmlSafe(checks.death))
 }
 
 function knownSuite(builder: Builder, { known }: RunSummary): void {

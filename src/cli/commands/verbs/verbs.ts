@@ -1,6 +1,6 @@
 import { CONFIG, EXTENSIONS, JSON_TEXT, REPORTS, WAIT } from '../flags.js'
-
 import { CASES } from './cases.js'
+import { CHECK } from './check.js'
 import { COLLECTIONS } from './collections.js'
 import { PROBES } from './probes.js'
 import type { Verbs } from './verb.js'
@@ -84,4 +84,4 @@ const OTHERS: Verbs = {
   },
 }
 
-export const VERBS: Verbs = { ...CASES, ...COLLECTIONS, ...PROBES, ...OTHERS }
+export const VERBS: Verbs = { ...CHECK, ...CASES, ...COLLECTIONS, ...PROBES, ...OTHERS }

@@ -1,0 +1,37 @@
+import { OUTPUT, TARGETS } from '../flags.js'
+import type { Verbs } from './verb.js'
+
+export const CHECK: Verbs = {
+  check: {
+    says: 'run a recorded suite, and fail only if something got worse',
+    flags: {
+      ...TARGETS,
+      Checking: '',
+      '--expected <folder>': { says: 'the folder of the suite', usual: 'corpus/expected' },
+      '--strict': 'also fail on fixes, changed wrong results and flaky failures',
+      '--shard <part>': 'run only this part of the suite, such as 3/8',
+      '--timeout <time>': 'time limit for each statement (default: as recorded, initially 30s)',
+      '--reduce-budget <time>': 'time limit for reducing each regression (default: 20s)',
+      Recording: '',
+      '--update': {
+        says: 'record the current results as the expectations',
+        excludes: ['strict', 'shard'],
+      },
+      '--runs <n>': 'run each case this many times to detect unstable checks (default: 3)',
+      '--corpus <path>': {
+        says: 'include these files or folders; may be repeated (default: corpus, if it exists)',
+        many: true,
+      },
+      '--regenerate': 'replace the stored cases with newly generated ones',
+      '--workload <name>': {
+        says: 'generate only this workload, without smoke checks; may be repeated',
+        many: true,
+      },
+      '--cases <n>':
+        'generate this many cases for each workload (default: 12; 2 if concurrent or large)',
+      '--seed <number>': 'generate the cases from this seed (default: 1)',
+      ...OUTPUT,
+    },
+    run: async (options) => (await import('../check/check.js')).check(options),
+  },
+}

@@ -1,0 +1,50 @@
+import { judgedAsRepeated } from '../findings/attribution/reference-stability.js'
+import type { Investigation } from '../findings/investigate/investigate.js'
+import type { Plan } from '../model/plan.js'
+import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
+import { untilReached } from '../trial/until-reached.js'
+import type { CheckResults } from './checks/check-result.js'
+import { checkTrial } from './checks/check-trial.js'
+
+export interface CheckContext
+  extends Pick<
+    Investigation,
+    | 'settings'
+    | 'oracles'
+    | 'signal'
+    | 'perturbed'
+    | 'nowMs'
+    | 'grammar'
+    | 'reduceBudgetMs'
+    | 'tell'
+  > {
+  readonly sides: Sides
+}
+
+/** One finished execution of a case. */
+export interface CheckedRun {
+  readonly trial: Trial
+  readonly results: CheckResults
+}
+
+/** Throws TargetLost or Interrupted, so a run that was cut short never has results. */
+export async function runChecks(
+  plan: Plan,
+  { sides, oracles, settings, signal }: CheckContext,
+): Promise<CheckedRun> {
+  const trial = await untilReached(sides, signal, () => tryPlan(plan, sides, oracles, settings))
+  return { trial, results: checkTrial(trial, sides.profile) }
+}
+
+/** Runs the reference again, also with other settings, and drops the checks for which it disagrees with itself. */
+export async function dropNondeterministic(
+  run: CheckedRun,
+  context: CheckContext,
+): Promise<CheckedRun> {
+  const { concurrent, unrepeated } = run.trial.evidence
+  if (concurrent || unrepeated) return run
+  const { sides, oracles, settings, signal } = context
+  const options = { settings, oracles, perturbed: await context.perturbed() }
+  const trial = await untilReached(sides, signal, () => judgedAsRepeated(run.trial, sides, options))
+  return { trial, results: checkTrial(trial, sides.profile) }
+}

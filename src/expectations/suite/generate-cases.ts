@@ -1,0 +1,83 @@
+import { planOf } from '../../generate/sample.js'
+import { caseSeed } from '../../generate/seed.js'
+import type { Plan } from '../../model/plan.js'
+import { shortHash } from '../../model/short-hash.js'
+import type { Workload, WorkloadContext } from '../../model/workload.js'
+import { QUESTIONS } from '../../report/case-tables.js'
+import type { SuiteCase } from './suite-folder.js'
+
+export interface GenerationOptions {
+  readonly seed: bigint
+  readonly context: WorkloadContext
+  /** The number of cases for each workload. Without it, each workload gets its default. */
+  readonly count?: number
+}
+
+const SEQUENTIAL_CASES = 12
+/** Concurrent and large cases take seconds each. */
+const EXPENSIVE_CASES = 2
+const CANDIDATES_PER_CASE = 4
+const CONCURRENT_SESSIONS = 12
+
+export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[] {
+  return plans.map((plan, index) => ({
+    name: formatCaseName('smoke', index),
+    id: { workload: QUESTIONS, seed: seed.toString(), index },
+    plan,
+  }))
+}
+
+/** Generates a workload's cases, and one case of its concurrent variant if it has one. */
+export function generateCases(
+  workload: Workload,
+  { seed, context, count }: GenerationOptions,
+): SuiteCase[] {
+  const generate = (index: number, source = workload, within = context): SuiteCase => ({
+    name: formatCaseName(workload.name, index),
+    id: { workload: workload.name, seed: seed.toString(), index },
+    plan: planOf(source, within, caseSeed(seed, workload.name, index)),
+  })
+  const first = generate(0)
+  if (workload.isShownOnce) return [first]
+  const wanted =
+    count ?? (first.plan.clients || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES)
+  const length = wanted * CANDIDATES_PER_CASE
+  const cases = selectByFeatures(
+    Array.from({ length }, (_, index) => generate(index)),
+    wanted,
+  )
+  if (!workload.atOnce) return cases
+  const clients = { writers: undefined, commits: undefined, sessions: CONCURRENT_SESSIONS }
+  return [...cases, generate(length, workload.atOnce, { ...context, clients })]
+}
+
+/** A fixed suite never draws again, so it takes the candidates that together cover the most features. */
+function selectByFeatures(candidates: readonly SuiteCase[], count: number): SuiteCase[] {
+  const covered = new Set<string>()
+  const remaining = new Set(candidates)
+  const countNew = ({ plan }: SuiteCase): number =>
+    plan.features.filter((name) => !covered.has(name)).length
+  for (let taken = 0; taken < count; taken += 1) {
+    const best = [...remaining].reduce((one, other) =>
+      countNew(other) > countNew(one) ? other : one,
+    )
+    remaining.delete(best)
+    for (const name of best.plan.features) covered.add(name)
+  }
+  return candidates.filter((candidate) => !remaining.has(candidate))
+}
+
+function formatCaseName(group: string, index: number): string {
+  return `${toFileName(group)}/${String(index).padStart(3, '0')}`
+}
+
+const FILE_NAME_LENGTH_MAX = 80
+
+/** A portable file name. If the text has to change, a hash keeps different texts apart. */
+export function toFileName(text: string): string {
+  const name = text
+    .toLowerCase()
+    .replaceAll(/[^\w-]+/g, '-')
+    .slice(-FILE_NAME_LENGTH_MAX)
+  return name === text ? name : `${name}-${shortHash(text, 6)}`
+}

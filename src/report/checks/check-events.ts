@@ -1,0 +1,55 @@
+import { z } from 'zod'
+
+const count = z.number().int().nonnegative()
+
+export const CHANGE_KINDS = ['regression', 'fixed', 'changed', 'flaky', 'unstable'] as const
+
+const changeSchema = z.object({
+  kind: z.enum(CHANGE_KINDS),
+  /** Example: `step 3 value:2`. */
+  check: z.string(),
+  sql: z.string().optional(),
+  detail: z.string(),
+})
+
+export const countsSchema = z.object({
+  passed: count,
+  failedAsExpected: count,
+  regression: count,
+  fixed: count,
+  changed: count,
+  flaky: count,
+  unstable: count,
+  /** Recorded checks that could not be evaluated because the reference failed. */
+  unverified: count,
+  /** Recorded checks that were skipped because the reference disagrees with itself. */
+  nondeterministic: count,
+})
+
+/** The run's verdict comes from check results, and not from findings. */
+export const checksStarted = z.object({
+  type: z.literal('checks-started'),
+  mode: z.enum(['check', 'update', 'baseline']),
+  /** The folder of the suite, or the name of the baseline. */
+  source: z.string(),
+  isStrict: z.boolean().optional(),
+  /** The number of cases that this process has to check, if it is fixed. */
+  cases: count.optional(),
+  shard: count.optional(),
+})
+
+export const caseChecked = z.object({
+  type: z.literal('case-checked'),
+  workload: z.string(),
+  index: count,
+  name: z.string(),
+  counts: countsSchema,
+  /** The first changes of each kind. */
+  changes: z.array(changeSchema).readonly(),
+})
+
+/** The subject stopped responding during the checks and did not recover. This counts as a new crash. */
+export const subjectDied = z.object({ type: z.literal('subject-died'), reason: z.string() })
+
+export type CheckChange = z.output<typeof changeSchema>
+export type CheckCounts = z.output<typeof countsSchema>
