@@ -1,4 +1,5 @@
 import {
+  addPostgresRule,
   agree,
   compareOutcomes,
   comparisonAt,
@@ -61,7 +62,7 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
     if (affected.isEverything) break
   }
   const habit = oneSqlstate(evidence)
-  if (habit) mismatches.push(habit)
+  if (habit) mismatches.push(addPostgresRule(habit, evidence, profile))
   const told = distinctIgnored(ignored)
   return mismatches.length === 0 && undecided
     ? { ...undecided, ignored: told }
@@ -109,6 +110,11 @@ function judgeStepOnce(evidence: Evidence, stepIndex: number, rules: CaseRules):
 }
 
 function judgeStep(evidence: Evidence, stepIndex: number, rules: CaseRules): Verdict {
+  const verdict = compareStep(evidence, stepIndex, rules)
+  return verdict.kind === 'mismatch' ? addPostgresRule(verdict, evidence, rules.profile) : verdict
+}
+
+function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): Verdict {
   const { profile } = rules
   const [reference, subject] = [
     evidence.reference.records[stepIndex],

@@ -81,7 +81,7 @@ function firstViolation({ subject }: Evidence): Mismatch | undefined {
     const reference = 'a message that keeps to the protocol'
     return broken({
       code: 'protocol-violation',
-      facts: { detail: what },
+      facts: { detail: what, postgresRule: 'message-flow' },
       stepIndex,
       summary: what,
       reference,
@@ -99,7 +99,14 @@ function firstWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
     const summary = 'an error of the endpoint has no SQLSTATE, by which clients tell errors apart'
     const subject = describeOutcome(failure)
     const reference = 'an error with five characters of SQLSTATE'
-    return broken({ code: 'sqlstate-missing', stepIndex, summary, reference, subject })
+    return broken({
+      code: 'sqlstate-missing',
+      facts: { postgresRule: 'sqlstate' },
+      stepIndex,
+      summary,
+      reference,
+      subject,
+    })
   }
   return undefined
 }

@@ -157,8 +157,9 @@ const SUMMARIES: readonly (readonly [kind: string, code: MismatchCode, pattern: 
   [
     'status',
     'wrong-status',
-    /^the transaction is (?<actual>\w+), where it should be (?<expected>\w+)$/,
+    /^the transaction is (?<actual>\w+)(?:, where it should be (?<expected>\w+))?$/,
   ],
+  ['lost-commit', 'lost-update', /^one of two transactions is overwritten /],
   ['crash', 'connect-failed', /^no session /],
   ['crash', 'outage-exit', new RegExp(`^${STORED['outage-exit']}`)],
   ['crash', 'outage-disconnect', new RegExp(`^${STORED['outage-disconnect']}`)],

@@ -53,6 +53,15 @@ export function parseReplacement(shows: string): ExpectedAndActual | undefined {
   return actual === undefined ? undefined : { expected, actual }
 }
 
+/** The symptom of a lost, duplicated or stale write, with the faults that were injected: `lost-commit after kill`. */
+export function printInjectedFaults(kind: string, faults: string | undefined): string {
+  return faults === undefined ? kind : `${kind} after ${faults}`
+}
+
+export function parseInjectedFaults(shows = ''): string | undefined {
+  return /^\S+ after (.+)$/.exec(shows)?.[1]
+}
+
 /** The two halves of `DATE in LIST: rounded`. */
 export interface ValueSymptom {
   readonly type: string

@@ -37,6 +37,18 @@ export function diagnosisText(diagnosis: string): string {
   return IN_HEADLINE[diagnosis] ?? diagnosis
 }
 
+/** The diagnosis that the subject ignores a kind of statement, or only its repetition. */
+export function printNoEffect(kind: string, isRepeated = false): string {
+  return `${isRepeated ? 'a second' : 'an earlier'} ${kind} has no effect`
+}
+
+export function parseNoEffect(
+  diagnosis = '',
+): { readonly kind: string; readonly isRepeated: boolean } | undefined {
+  const [, repeated, kind] = /^(?:an earlier|(a second)) (.*) has no effect$/.exec(diagnosis) ?? []
+  return kind === undefined ? undefined : { kind, isRepeated: repeated !== undefined }
+}
+
 const NO_EFFECT = /^(?:an earlier|a second) [A-Z ]+ has no effect$/
 
 /** The fault that a diagnosis names, in the same words for all its forms. Undefined for one that only describes a symptom. */

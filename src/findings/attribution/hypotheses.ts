@@ -1,5 +1,5 @@
 import type { ExecutionObserver } from '../../execute/execute.js'
-import { DIAGNOSES } from '../../model/diagnoses.js'
+import { DIAGNOSES, printNoEffect } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, statusBefore } from '../../model/history.js'
 import {
@@ -152,7 +152,7 @@ export function withoutEffect(
         (one) => one.at < at && one.sql === sql && one.session === session,
       )
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
-      const diagnosis = `${isSecond ? 'a second' : 'an earlier'} ${name} has no effect`
+      const diagnosis = printNoEffect(name, isSecond)
       const proof = isIdle ? beginProof(sql) : undefined
       const alone = { diagnosis, plan: without(plan, [at]), proof }
       // A case that was not reduced may have many such statements, none of which has an effect.
@@ -161,7 +161,7 @@ export function withoutEffect(
       )
       if (all.length === 1 || all.at(-1) !== at) return alone
       const none = {
-        diagnosis: `an earlier ${name} has no effect`,
+        diagnosis: printNoEffect(name),
         plan: without(plan, all),
         proof,
       }

@@ -1,6 +1,12 @@
 import { decodeMismatch, storedSentence, storedSummary } from '../../compat/mismatches.js'
 import { decodeViolation } from '../../compat/outcomes.js'
-import { FAULTS, printReplacement, printWrongOutcome, SYMPTOMS } from '../../compat/symptoms.js'
+import {
+  FAULTS,
+  printInjectedFaults,
+  printReplacement,
+  printWrongOutcome,
+  SYMPTOMS,
+} from '../../compat/symptoms.js'
 import { isOutage } from '../../judge/outage.js'
 import { differingCells } from '../../judge/rows/differing-cells.js'
 import { isLivenessCheck } from '../../model/after-answer.js'
@@ -64,7 +70,7 @@ export function differencePattern(
     case 'double-commit':
     case 'stray-commit':
     case 'stale-read':
-      return plain([mismatch.mismatch, asCame.faults ?? []].flat().join(' after '))
+      return plain(printInjectedFaults(mismatch.mismatch, asCame.faults))
     case 'column-names':
     case 'nodes':
     case 'invariant':

@@ -8,6 +8,7 @@ import { parseDuckType } from '../../types/duck-type.js'
 import { isTextual } from '../../types/opaque-types.js'
 import { CANONICAL_FOLD, foldCanonical } from '../../values/canonical-tree.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
+import { pickOrdinary, rankUnusual } from '../../values/ordinary.js'
 import { simplerTypes } from '../../values/simpler-types.js'
 import { evidenceOf } from '../identity/seen-in.js'
 import { culprit } from '../identity/signature.js'
@@ -42,6 +43,19 @@ export function literalQueries(
       )
     : values.slice(0, VALUES_MAX).flatMap(literals)
   return [...new Set(found)].map((text) => `SELECT ${text}`)
+}
+
+/** A query for an ordinary value of the wrong value's type; undefined if the wrong value is ordinary already. */
+export function ordinaryQuery(
+  evidence: Evidence,
+  mismatch: Mismatch,
+  types: Profile['types'],
+): string | undefined {
+  if (mismatch.mismatch !== 'value') return undefined
+  const wrong = valuesOf(evidenceOf(mismatch, evidence), mismatch, types).at(-1)
+  if (!wrong || wrong.cell === null || rankUnusual(wrong.cell) === 0) return undefined
+  const cell = pickOrdinary(wrong.type)
+  return cell && `SELECT ${literal({ cell, type: wrong.type })}`
 }
 
 interface Value {

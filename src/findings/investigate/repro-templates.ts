@@ -6,7 +6,7 @@ import {
 } from '../../compat/symptoms.js'
 import { isLivenessCheck } from '../../model/after-answer.js'
 import type { Evidence } from '../../model/history.js'
-import { aloneIn, type Plan } from '../../model/plan.js'
+import { aloneIn, mapStatements, type Plan } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import type { Statement } from '../../model/statement.js'
 import { type Mismatch, mismatchesIn } from '../../model/verdict.js'
@@ -15,11 +15,13 @@ import { unlessCutShort } from '../../trial/cut-short.js'
 import { mismatchesOf, type Trial } from '../../trial/trial.js'
 import { withUnreadAsRows } from '../identity/difference-key.js'
 import { differencePattern } from '../identity/difference-pattern.js'
+import { findingFacts } from '../identity/finding-facts.js'
+import { fingerprint } from '../identity/fingerprint.js'
 import { messageTemplate } from '../identity/message-template.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 import { FLAKY_RUNS } from './confirm.js'
-import { literalQueries } from './literal-repro.js'
+import { literalQueries, ordinaryQuery } from './literal-repro.js'
 
 /**
  * Queries that nearly every endpoint can answer, the simplest first: one row, a NULL, text beyond ASCII, characters
@@ -37,7 +39,7 @@ const PLAIN_QUERIES = [
 
 export interface TemplateSearch {
   readonly run: (plan: Plan) => Promise<Trial>
-  /** Called before every run; once it returns true, at most one more plan is tried. */
+  /** Called before every run; once it returns true, at most one more plan and its ordinary variant are tried. */
   readonly shouldStop?: () => boolean
   readonly isFlaky?: boolean
 }
@@ -77,10 +79,36 @@ export async function tryTemplates(
       const shown = mismatchesOf(trial)
         .map((one) => ({ trial, ...one }))
         .find((one) => wayOf(one, profile) === wanted)
-      if (shown) return { shown, executions, tries: at - plans.indexOf(plan) + 1 }
+      if (!shown) continue
+      const ordinary = await tryOrdinaryValue(shown, profile, run)
+      return {
+        shown: ordinary.shown ?? shown,
+        executions: executions + ordinary.executions,
+        tries: at - plans.indexOf(plan) + 1,
+      }
     }
   }
   return { shown: undefined, executions }
+}
+
+/** Repeats a query for one unusual value with an ordinary value. It counts only if it gives a finding with the same id. */
+async function tryOrdinaryValue(
+  found: FoundMismatch,
+  { types }: Profile,
+  run: TemplateSearch['run'],
+): Promise<TemplateSearchResult> {
+  const { evidence } = found.trial
+  const sql = ordinaryQuery(evidence, found.mismatch, types)
+  if (sql === undefined) return { shown: undefined, executions: 0 }
+  const plan = mapStatements(
+    evidence.plan,
+    (one, at) => at === found.mismatch.stepIndex && { ...one, sql },
+  )
+  const trial = await unlessCutShort(() => run(plan))
+  const idOf = (one: FoundMismatch) =>
+    fingerprint(findingFacts(one.oracle, one.mismatch, { evidence: one.trial.evidence, types }))
+  const all = trial ? mismatchesOf(trial).map((one) => ({ trial, ...one })) : []
+  return { shown: all.find((one) => idOf(one) === idOf(found)), executions: 1 }
 }
 
 /** How many plans come before the first that is answered wrongly. One run shows that, and most of a run is its new connection. */

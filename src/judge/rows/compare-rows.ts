@@ -6,6 +6,7 @@ import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { isFittingOid } from '../../types/fitting-oid.js'
 import { OID, pgTypeOf, sharedKind } from '../../types/sql-types.js'
 import { misreadModifier } from '../../types/type-modifier.js'
+import { parseMarked } from '../../values/postgres/column-reader.js'
 import {
   type Described,
   type Difference,
@@ -210,13 +211,31 @@ function differenceOf(diff: RowDiff, { columns, left, right, tolerant }: RowsOfB
     const summary = `the rows are the same but row ${diff.rowIndex + 1} stands elsewhere`
     return difference('order', { code: 'wrong-order', summary }, shown([left, right]))
   }
-  const sides = shown([diff.onlyReference, diff.onlySubject])
   if (left.length !== right.length) {
+    const sides = shown([diff.onlyReference, diff.onlySubject])
     return difference('row-count', counts(left.length, right.length), sides)
   }
   const pair = firstPair(diff, columns)
   const summary = describeChange(columns, pair, tolerant)
-  return difference('value', { code: 'wrong-value', facts: rowFacts(pair), summary }, sides)
+  const sides = shown([
+    moveFirst(diff.onlyReference, pair[0]),
+    moveFirst(diff.onlySubject, pair[1]),
+  ])
+  const rule = hasWrongFormat(pair, columns) && { postgresRule: 'value-format' as const }
+  const facts = { ...rowFacts(pair), ...rule }
+  return difference('value', { code: 'wrong-value', facts, summary }, sides)
+}
+
+function moveFirst(rows: readonly Row[], row: Row): readonly Row[] {
+  const at = rows.indexOf(row)
+  return at <= 0 ? rows : [row, ...rows.toSpliced(at, 1)]
+}
+
+/** Whether a PostgreSQL client cannot decode the first wrong cell, or decodes it as a different value. */
+function hasWrongFormat([expected, actual]: readonly [Row, Row], list: readonly Column[]): boolean {
+  const at = expected.findIndex((cell, index) => cell !== actual[index])
+  const type = list[at]?.type
+  return type?.kind === 'duckdb' && parseMarked(actual[at] ?? '', type.name) !== undefined
 }
 
 function counts(reference: number, subject: number): Described {

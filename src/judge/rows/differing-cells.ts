@@ -1,6 +1,9 @@
+import { SYMPTOMS } from '../../compat/symptoms.js'
 import type { Cell, Column, Outcome, Row, Rows } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { anyDuckType } from '../../types/duck-type.js'
+import { valueDifferenceOf } from '../../values/compare/value-difference.js'
+import { rankUnusual } from '../../values/ordinary.js'
 import { isMarked, misreadValue } from '../../values/postgres/column-reader.js'
 import { comparableRows } from './cells.js'
 import { diffRows, type RowDiff } from './row-diff.js'
@@ -8,7 +11,10 @@ import { inSentFormats } from './sent-formats.js'
 
 export const PARTNERS_MAX = 200
 
-/** The cells in which the first row that only the reference has differs from the subject's most similar one. */
+/** The number of more ordinary rows that are tried in place of the first wrong row. */
+const CANDIDATES_MAX = 20
+
+/** The cells that differ in the pair of rows that `firstPair` chooses. */
 export function differingCells(
   reference: Outcome | undefined,
   subject: Outcome | undefined,
@@ -30,12 +36,44 @@ function firstCells(reference: Rows, subject: Rows, types: Profile['types']) {
   return row.length > 0 && partner.length > 0 ? cellsOf(reference, row, partner) : []
 }
 
-/** The first row that only the reference has, and the subject's most similar one. A missing row is empty. */
+/**
+ * The wrong row to show first, and the subject's most similar row; a missing row is empty. The first wrong cell determines the
+ * symptom, and so the finding's id. Of the rows with that symptom, the one with the most ordinary value is chosen.
+ */
 export function firstPair(
-  { onlyReference: [row = []], onlySubject }: RowDiff & { readonly kind: 'content' },
+  { onlyReference, onlySubject }: RowDiff & { readonly kind: 'content' },
   columns: readonly Column[],
 ): readonly [Row, Row] {
-  return [row, mostAlike(row, onlySubject.slice(0, PARTNERS_MAX), columns) ?? []]
+  const partners = onlySubject.slice(0, PARTNERS_MAX)
+  const pairAt = (index: number): readonly [Row, Row] => {
+    const row = onlyReference[index] ?? []
+    return [row, mostAlike(row, [...partners.slice(index, index + 1), ...partners], columns) ?? []]
+  }
+  const first = pairAt(0)
+  const symptom = onlyReference.length > 1 && findSymptom(first, columns)
+  if (!symptom) return first
+  const candidates = onlyReference
+    .slice(0, partners.length)
+    .map((row, index) => ({ index, rank: rankUnusual(row[symptom.at] ?? null) }))
+    .sort((one, other) => one.rank - other.rank)
+  for (const { index } of candidates.slice(0, CANDIDATES_MAX)) {
+    const pair = pairAt(index)
+    if (findSymptom(pair, columns)?.key === symptom.key) return pair
+  }
+  return first
+}
+
+/** The first column in which two rows differ, and how. Undefined for a truncated text, whose length is part of the finding's id. */
+function findSymptom(
+  [row, partner]: readonly [Row, Row],
+  columns: readonly Column[],
+): { readonly at: number; readonly key: string } | undefined {
+  const at = row.findIndex((cell, index) => cell !== partner[index])
+  const declared = columns[at]?.type
+  const type = declared?.kind === 'duckdb' && anyDuckType(declared.name)
+  const difference = type && valueDifferenceOf(row[at] ?? null, partner[at] ?? null, type)
+  if (!difference || difference.how === SYMPTOMS.truncated) return undefined
+  return { at, key: JSON.stringify([at, difference]) }
 }
 
 /** A cell that clients misread counts as the value that it means. One that cannot be read may be any value, so it counts half. */

@@ -1,5 +1,16 @@
+import { parseReferenceSettings, parseTablePresence } from '../../compat/findings.js'
+import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
+import { hasError, parseError } from '../../compat/outcomes.js'
+import { parseInjectedFaults, parseReplacement } from '../../compat/symptoms.js'
 import { aroundChange, clip } from '../../model/clip.js'
-import { causeOf, DIAGNOSES, diagnosisText, GOES_ON, staleCause } from '../../model/diagnoses.js'
+import {
+  causeOf,
+  DIAGNOSES,
+  diagnosisText,
+  parseNoEffect,
+  printNoEffect,
+  staleCause,
+} from '../../model/diagnoses.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -8,6 +19,7 @@ import { withMessageNames } from '../message-names.js'
 import { plural } from '../numbers.js'
 import { oneLine, visible } from '../visible.js'
 import { hangText, lostText, notCancelled, outcomeText, wrongErrorText } from './error-words.js'
+import { describeProtocol } from './protocol-words.js'
 import { listed, reachOf } from './reach.js'
 import {
   afterStep,
@@ -25,9 +37,6 @@ const CHANGED_LENGTH_MAX = 30
 
 /** These judge a promise and compare no answers, so their summary says what a client suffers. */
 const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
-
-/** The summary of `commit-order` names the commit first, which would leave no room for what is wrong. */
-const OF_WRITERS = /^at snapshot (\d+).*? it parts from its serial replay: (.*)$/s
 
 /** What a headline is made from: the mismatch of the smallest case, its steps, and the other ways in which it showed. */
 export interface Headlined {
@@ -54,21 +63,28 @@ export interface Headlined {
 /** One sentence, on one line: what a client sees, and so what is to be mended. */
 export function headlineOf(asLogged: Headlined): string {
   if (asLogged.headline !== undefined) return visible(asLogged.headline)
-  const [, snapshot, summary = asLogged.mismatch.summary] =
-    OF_WRITERS.exec(asLogged.mismatch.summary) ?? []
+  // The summary of `commit-order` names the commit first, which would leave no room for what is wrong.
+  const { snapshot, summary = asLogged.mismatch.summary } =
+    decodeMismatch(asLogged.mismatch).facts.divergence ?? {}
   const finding = { ...asLogged, mismatch: { ...asLogged.mismatch, summary } }
   const { mismatch, oracle = '' } = finding
   const stale = staleCause(finding.diagnosis)
   if (stale) return `${stale}; a short case written for this fault shows it`
   const ofKind = HAVE_OWN_WORDS.includes(oracle) ? withNeededDelivery : WORDS[mismatch.mismatch]
   const sentence =
-    rowsLeft(finding) ?? notCancelled(finding) ?? ofKind?.(finding) ?? mismatch.summary
+    describeDataLoss(finding) ??
+    rowsLeft(finding) ??
+    notCancelled(finding) ??
+    ofKind?.(finding) ??
+    mismatch.summary
   const words = mismatch.mismatch === 'protocol' ? withMessageNames(sentence) : sentence
   const said = [
     causeOf(finding.diagnosis) ? undefined : driverOf(finding),
     ofEngine(finding),
     finding.status === 'flaky' && 'at times',
-    snapshot ? `with concurrent writers, from snapshot ${snapshot} on` : sessionsOf(finding),
+    snapshot !== undefined
+      ? `with concurrent writers, from snapshot ${snapshot} on`
+      : sessionsOf(finding),
     diagnosisOf(finding),
     words,
   ]
@@ -76,6 +92,17 @@ export function headlineOf(asLogged: Headlined): string {
     .join(': ')
   const clipped = clip(oneLine(withPlainNames(said)), HEADLINE_LENGTH_MAX)
   return clipped + rewriteOf(finding) + reachOf(finding, said)
+}
+
+/** A write that a failover loses looks like a lost update to the next transaction, so the headline leads with the loss. */
+function describeDataLoss({ mismatch, sighting }: Headlined): string | undefined {
+  const faults = mismatch.mismatch === 'lost-commit' && parseInjectedFaults(sighting?.shows)
+  if (!faults) return undefined
+  const how =
+    decodeMismatch(mismatch).code === 'lost-update'
+      ? 'an acknowledged commit is lost, and another transaction continues from the value before it'
+      : mismatch.summary
+  return `data loss under injected faults (${faults}): ${how}`
 }
 
 /** A smallest case sends its statement as a simple query unless the fault needs another delivery. */
@@ -92,10 +119,10 @@ function driverOf(finding: Headlined): string | undefined {
 
 /** If standalone DuckDB differs under other settings, the fault is in DuckDB and not in the server. */
 function ofEngine({ votes = [] }: Headlined): string | undefined {
-  const vote = votes.find(
-    ({ voter, says }) => says === 'differs' && voter.startsWith('the reference with '),
-  )
-  return vote && `DuckDB itself differs ${vote.voter.replace('the reference ', '')}`
+  const [settings] = votes
+    .filter(({ says }) => says === 'differs')
+    .flatMap(({ voter }) => parseReferenceSettings(voter) ?? [])
+  return settings && `DuckDB itself differs with ${settings}`
 }
 
 /** The rewritten text is added after the headline is clipped, so that a long error does not cut it off. */
@@ -106,27 +133,24 @@ function rewriteOf({ rewritten }: Headlined): string {
 
 /** Other settings than that of the smallest case may have their effect. The only effect of a failed statement is on its transaction. */
 function diagnosisOf({ diagnosis, steps = [], mismatch }: Headlined): string | undefined {
-  const [, kind] = /^an earlier (.*) has no effect$/.exec(diagnosis ?? '') ?? []
+  const { kind, isRepeated } = parseNoEffect(diagnosis) ?? {}
   const meant = steps
     .slice(0, mismatch.stepIndex)
     .filter(({ text }) => statementKind(text) === kind)
-  if (meant.length > 0 && meant.every(({ reference }) => reference.startsWith('error ')))
+  if (!isRepeated && meant.length > 0 && meant.every(({ reference }) => parseError(reference)))
     return 'an error does not abort its transaction'
   const names = steps.flatMap(({ text }) => SETTING.exec(text)?.[1] ?? [])
-  const text = diagnosis && diagnosisText(diagnosis)
-  return names.length === 1 ? text?.replace(/ SET(?= has no )/, ` SET ${names}`) : text
+  if (kind === 'SET' && names.length === 1) return printNoEffect(`SET ${names}`, isRepeated)
+  return diagnosis && diagnosisText(diagnosis)
 }
 
 const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
 
-const ROW_COUNTS = /^the reference has (\S+) rows?, the subject (\S+)$/
-
 /** `0 rows in place of 1`, without the words for the two sides. */
-function withCounts(summary: string): string {
-  return summary.replace(
-    ROW_COUNTS,
-    (_, right, said) => `${said} row${said === '1' ? '' : 's'} in place of ${right}`,
-  )
+function withCounts(mismatch: AnyMismatch): string {
+  const { code, facts } = decodeMismatch(mismatch)
+  if (code !== 'wrong-row-count' || facts.actual === undefined) return mismatch.summary
+  return `${facts.actual} row${facts.actual === '1' ? '' : 's'} in place of ${facts.expected}`
 }
 
 /** A smallest case has a second session only if the fault needs it, and the last statement alone would mislead. */
@@ -144,13 +168,13 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   const step = steps[write.stepIndex]
   const before = steps.slice(0, write.stepIndex).findLast((one) => one.session === step?.session)
   const isAborted =
-    /^(?:COMMIT|ROLLBACK)$/.test(statementKind(step?.text ?? '')) &&
-    /(?:^|; )error /.test(before?.reference ?? '')
+    /^(?:COMMIT|ROLLBACK)$/.test(statementKind(step?.text ?? '')) && hasError(before?.reference)
   const text = `${isAborted ? 'an error and ' : ''}${fromFirstOn(table, step?.text ?? '')}`
   const after = afterStep(step && { ...step, text })
-  if (write.summary.startsWith('the table '))
-    return `${write.summary.replace('table', () => `table ${table}`)}${where}${after}`
-  return `the rows of ${table} are wrong${where}${after}: ${withCounts(write.summary)}`
+  const presence = parseTablePresence(write.summary)
+  if (presence)
+    return `the table ${table} ${presence === 'missing' ? 'is missing' : 'should not exist'}${where}${after}`
+  return `the rows of ${table} are wrong${where}${after}: ${withCounts(write)}`
 }
 
 /** Only the beginning of a batch fits into a headline, so the statements before the first write to this table are left out. */
@@ -163,11 +187,8 @@ function fromFirstOn(table: string, batch: string): string {
   return first && first !== all[0] ? `…; ${batch.slice(first.start)}` : batch
 }
 
-/** `rows:${schema}.t differs between reference and 127.0.0.1:5432` */
-const END_STATE = /^([a-z ]+):(.*) differs between (\S+) and (\S+)$/s
-
 function endState({ mismatch, steps = [], reduced }: Headlined): string | undefined {
-  const [, kind, name, left, right] = END_STATE.exec(mismatch.summary) ?? []
+  const { variant: kind, name, nodes: [left, right] = [] } = decodeMismatch(mismatch).facts
   if (kind === undefined || name === undefined) return undefined
   const line = `${kind}:${name}: `
   const [ours = '', theirs = ''] = [mismatch.reference, mismatch.subject].map((text) => {
@@ -210,16 +231,18 @@ type Words = (finding: Headlined) => string | undefined
 const WORDS: Readonly<Record<string, Words>> = {
   value: wrongValueText,
   'row-count': (finding) =>
-    `the number of rows is wrong${during(finding)}: ${withCounts(finding.mismatch.summary)}`,
+    `the number of rows is wrong${during(finding)}: ${withCounts(finding.mismatch)}`,
   'affected-rows': (finding) =>
     `the number of changed rows is wrong${during(finding)}: ${finding.mismatch.summary}`,
   order: (finding) =>
     `${movedNulls(finding) ?? 'the rows come in the wrong order'}${during(finding)}`,
   'column-names': (finding) => {
     const { summary, reference, subject } = finding.mismatch
-    const how = summary.startsWith('column ')
-      ? shortened(reference, subject).join(' became ')
-      : summary
+    const { code, facts } = decodeMismatch(finding.mismatch)
+    const how =
+      code === 'wrong-column-name' && !facts.modes
+        ? shortened(reference, subject).join(' became ')
+        : summary
     return `a column has the wrong name${atStatement(finding)}: ${how}`
   },
   crash: lostText,
@@ -227,8 +250,10 @@ const WORDS: Readonly<Record<string, Words>> = {
   outcome: outcomeText,
   'error-class': wrongErrorText,
   status: (finding) => {
-    const hasFailed = stepOf(finding)?.subject.startsWith('error ')
-    const how = finding.mismatch.summary.replace('the transaction is', 'it is')
+    const hasFailed = parseError(stepOf(finding)?.subject)
+    const { expected, actual } = decodeMismatch(finding.mismatch).facts
+    const due = expected ? `, where it should be ${expected}` : ''
+    const how = actual ? `it is ${actual}${due}` : finding.mismatch.summary
     return `the wrong transaction status is reported${hasFailed ? ' after an error' : ''}${atStatement(finding)}: ${how}`
   },
   tag: (finding) => {
@@ -246,42 +271,14 @@ const WORDS: Readonly<Record<string, Words>> = {
   type: (finding) => {
     const [said = '', types] = changesOf(finding)
     if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
-    if (finding.mismatch.summary.endsWith('lost its precision'))
+    if (decodeMismatch(finding.mismatch).code === 'lost-precision')
       return `columns of type ${listed(types)} are described without their precision${withDelivery(stepOf(finding))}`
     // The smallest case needs the function, so other columns of that type are right.
     if (finding.sighting?.uses?.length)
       return `a column of type ${listed(types)} is described as ${said}${atStatement(finding)}`
     return `columns of type ${listed(types)} are described as ${said}`
   },
-  protocol: (finding) => {
-    const { summary, subject } = finding.mismatch
-    // A format may be wrong for one type or one delivery only.
-    if (subject === 'text' || subject === 'binary') return `${summary}${atStatement(finding)}`
-    if (finding.sighting?.fault === GOES_ON)
-      return `the endpoint goes on answering after an error, where only ReadyForQuery is due, and drivers lose track${atStatement(finding)}`
-    // A message that can be read may still say something wrong.
-    if (!subject.includes('bytes ')) return undefined
-    const kind = statementKind(statementOf(finding))
-    if (kind === 'COPY' && summary.includes("type 'Z'"))
-      return `COPY FROM STDIN loads nothing in the ${copyFormatOf(finding)} format: the endpoint ends the command before a client can send its rows`
-    if (summary.includes('COPY TO STDOUT that has not begun'))
-      return 'COPY TO STDOUT sends no data: the endpoint ends the command without a CopyOutResponse'
-    const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
-    if (summary.includes("type 'Z' has no place") && before?.delivery?.includes('fetch='))
-      return `a ReadyForQuery comes in place of the next answer${afterStep(before)}`
-    const asked = atStatement(finding).replace(/^ at /, '') || 'a statement'
-    if (summary.includes('no message has the type'))
-      return `a message has a wrong length, or stray bytes follow it, in the answer to ${asked}`
-    const due = /; \w+ is not answered$/.exec(subject) ?? ''
-    // ParseComplete and BindComplete begin the answer to the next statement.
-    if (
-      !due &&
-      /type '[12]' has no place/.test(summary) &&
-      stepOf(finding)?.delivery?.startsWith('pipeline')
-    )
-      return `an Execute is not answered, and the answer to the next statement comes in its place, at ${asked}`
-    return `the answer to ${asked} breaks the protocol: ${summary.replace(/^the endpoint broke the protocol: /, '')}${due}`
-  },
+  protocol: describeProtocol,
   state: endState,
   nodes: endState,
 }
@@ -301,21 +298,17 @@ function movedNulls(finding: Headlined): string | undefined {
   return `NULLs are sorted ${said}${isAsPostgres ? ', as in PostgreSQL and unlike DuckDB,' : ` in place of ${right}`}`
 }
 
-/** A server may have only some of the formats. */
-function copyFormatOf(finding: Headlined): string {
-  return /\bSTDIN\b.*\b(CSV|BINARY)\b/is.exec(statementOf(finding))?.[1]?.toLowerCase() ?? 'text'
-}
-
 /** What the subject says always, and what would have been right each time. */
 function changesOf({ sighting, shows = [] }: Headlined): readonly [string, readonly string[]] {
-  const pairs = [sighting?.shows ?? '', ...shows].map((one) => one.split(' became '))
-  if (pairs[0]?.[1] === undefined) return ['', []]
-  const names = pairs.flatMap(([, said]) => pgNameOf(said) ?? [])
-  const name = [...new Set(names)].join(' or ') || withoutNumbers(pairs[0][1])
+  const first = parseReplacement(sighting?.shows ?? '')
+  if (!first) return ['', []]
+  const all = [first, ...shows.flatMap((one) => parseReplacement(one) ?? [])]
+  const names = all.flatMap(({ actual }) => pgNameOf(actual) ?? [])
+  const name = [...new Set(names)].join(' or ') || withoutNumbers(first.actual)
   // A cause may also show as differences of other kinds.
-  const wordOf = (said = '') => said.split(' ', 1)[0]
-  const alike = pairs.filter(([, said]) => wordOf(said) === wordOf(pairs[0]?.[1]))
-  return [name, [...new Set(alike.map(([right = '']) => right))]]
+  const wordOf = (text: string) => text.split(' ', 1)[0]
+  const alike = all.filter(({ actual }) => wordOf(actual) === wordOf(first.actual))
+  return [name, [...new Set(alike.map(({ expected }) => expected))]]
 }
 
 /** `INSERT n n` is `INSERT`. */

@@ -1,3 +1,4 @@
+import { parseError } from '../../compat/outcomes.js'
 import { clip } from '../../model/clip.js'
 import { wordTable } from '../../model/word-table.js'
 import { splitStatements } from '../../sql/split.js'
@@ -20,7 +21,8 @@ export function during(finding: Headlined): string {
 
 /** An answer that goldeneye could not read from the reference is no error. */
 export function isErrorDue({ mismatch }: Headlined): boolean {
-  return /^error (?!not-sent)/.test(mismatch.reference)
+  const error = parseError(mismatch.reference)
+  return error !== undefined && error.errorClass !== 'not-sent'
 }
 
 /** The words of a `-- @delivery` line, as the documentation of PostgreSQL has them. */
@@ -123,7 +125,7 @@ function historyOf(finding: Headlined): string | undefined {
 }
 
 function isAfterError({ steps = [], mismatch: { stepIndex = 0 } }: Headlined): boolean {
-  return steps[stepIndex - 1]?.reference.startsWith('error ') === true
+  return parseError(steps[stepIndex - 1]?.reference) !== undefined
 }
 
 export function stepOf({ mismatch, steps = [] }: Headlined): EventStep | undefined {
@@ -146,6 +148,6 @@ export function afterStep(step: EventStep | undefined): string {
   // The difference follows, and must still fit.
   const sent = withDelivery(step)
   const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
-  const failed = step?.reference?.startsWith('error ') ? 'a failed ' : ''
+  const failed = parseError(step?.reference) ? 'a failed ' : ''
   return text ? ` after ${failed}${clip(text, room)}${sent}` : ''
 }

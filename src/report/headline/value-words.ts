@@ -1,8 +1,16 @@
+import { decodeMismatch } from '../../compat/mismatches.js'
+import {
+  FAULTS,
+  isUnreadable,
+  isUnspecific,
+  parseReplacement,
+  parseValueSymptom,
+  type ValueSymptom,
+} from '../../compat/symptoms.js'
 import { clip } from '../../model/clip.js'
-import { AS_NESTED_TEXT, FINITE, RAW_BYTES, UNQUOTED } from '../../model/diagnoses.js'
 import { isOfOneValue } from '../../sql/one-value.js'
 import { nameOfOid } from '../../types/sql-types.js'
-import { isUnreadable } from '../../values/compare/value-difference.js'
+import { parseMarked } from '../../values/postgres/column-reader.js'
 import type { Headlined } from './headline.js'
 import { inItsFormat, listed, NESTED, TYPES_LENGTH_MAX, typesIn } from './reach.js'
 import { atStatement, statementOf, stepOf, withDelivery } from './statement-words.js'
@@ -10,66 +18,68 @@ import { atStatement, statementOf, stepOf, withDelivery } from './statement-word
 /** How the value was asked for comes after it, and must still fit. */
 const SENT_LENGTH_MAX = 45
 
+const NULL_TEXT = 'the text NULL'
+
 export function wrongValueText(finding: Headlined): string {
   const { sighting } = finding
-  const summary = wrongCellsOf(finding)
+  const cells = wrongCellsOf(finding)
+  const summary = cells
+    ? `(${cells.expected.join(' | ')}) became (${cells.actual.join(' | ')})`
+    : finding.mismatch.summary
   // A value that is only selected says more than its statement.
   const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
     ? withDelivery(stepOf(finding))
     : atStatement(finding, true)
-  const [type, how] = sighting?.shows.split(': ') ?? []
-  const isNestedText = sighting?.fault === AS_NESTED_TEXT
+  const { type, how } = parseValueSymptom(sighting?.shows ?? '') ?? {}
+  const isNestedText = sighting?.fault === FAULTS.nestedText
   if (type === undefined || how === undefined)
     return isNestedText
       ? `lists come as PostgreSQL's arrays and in DuckDB's brackets: ${summary}${where}`
       : (betweenDeliveries(finding) ?? `a wrong value: ${summary}${where}`)
-  if (type === 'UNION' && summary === '(the text NULL) became (NULL)')
+  if (type === 'UNION' && cells?.expected.join() === NULL_TEXT && cells.actual.join() === 'NULL')
     return `a UNION whose member is NULL is sent as NULL, although it is not NULL itself${where}`
   const names = typeNames(finding, { type, how })
   const types = listed(names, TYPES_LENGTH_MAX)
-  if (sighting?.fault === RAW_BYTES)
+  if (sighting?.fault === FAULTS.rawBytes)
     return `values of type ${types} are sent as raw bytes in place of their text${atStatement(finding)}`
-  if (sighting?.fault === UNQUOTED)
+  if (sighting?.fault === FAULTS.unquotedElements)
     return `an element of an array is sent without the quotes that it needs: ${summary}${atStatement(finding)}`
   if (isNestedText && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !describedAs(finding))
     return `DuckDB's own text of a ${sighting.types.join()} is passed on, whose elements have no quotes and cannot be read back: ${summary}${where}`
   const manner = mannerOf(finding, { type, how })
   // The statement comes last, so that a long headline loses its end and not the values.
   return (
-    unreadableText(finding, { summary, names }) ??
+    unreadableText(finding, cells, names) ??
     `a wrong value of type ${types}${manner}: ${summary}${where}`
   )
 }
 
-/** Either of the two may be the wrong one, so both deliveries are named. The first line of a side is `simple, step 1, ...`. */
+/** Either of the two may be the wrong one, so both deliveries are named. */
 function betweenDeliveries(finding: Headlined): string | undefined {
-  const { summary, reference, subject } = finding.mismatch
-  const [, ...values] = /^sent in two ways, (.*) became (.*)$/s.exec(summary) ?? []
-  const ways = [reference, subject].map((side) => /^(.+?), step \d/.exec(side)?.[1])
-  if (values.length === 0 || ways[0] === ways[1]) return undefined
-  const both = ways.map(
+  const { modes = [], expectedRow, actualRow } = decodeMismatch(finding.mismatch).facts
+  if (!expectedRow || !actualRow || modes[0] === modes[1]) return undefined
+  const values = [expectedRow, actualRow].map((row) => `(${row.join(' | ')})`)
+  const both = modes.map(
     (delivery, at) => values[at] + (withDelivery({ delivery }) || ' in a simple query'),
   )
   return `a value depends on how it is asked for: ${both.join(', ')}, at ${statementOf(finding)}`
 }
 
-/** The type of the wrong value, and how it is wrong: the two halves of `DATE: rounded`. */
-interface WrongValue {
-  readonly type: string
-  readonly how: string
-}
-
 function becameFinite({ sighting }: Headlined): boolean {
-  return sighting?.fault === FINITE || sighting?.shows.endsWith(FINITE) === true
+  return (
+    sighting?.fault === FAULTS.finiteInfinity ||
+    parseValueSymptom(sighting?.shows ?? '')?.how === FAULTS.finiteInfinity
+  )
 }
 
 /** The type of the finding, and the others that are wrong in the same way. */
-function typeNames(finding: Headlined, { type, how }: WrongValue): readonly string[] {
+function typeNames(finding: Headlined, { type, how }: ValueSymptom): readonly string[] {
   const { sighting } = finding
   const isAlike = (one: string) => {
-    if (sighting?.fault === RAW_BYTES) return true
-    if (becameFinite(finding)) return one.includes(': infinity became ')
-    return isUnreadable(how) ? isUnreadable(one) : one.endsWith(`: ${how}`)
+    if (sighting?.fault === FAULTS.rawBytes) return true
+    const other = parseValueSymptom(one)?.how ?? ''
+    if (becameFinite(finding)) return parseReplacement(other)?.expected === 'infinity'
+    return isUnreadable(how) ? isUnreadable(one) : other === how
   }
   // Where a whole MAP or STRUCT cannot be read, the type of its first part is there by chance.
   const named = (one: string) =>
@@ -89,30 +99,32 @@ function typeNames(finding: Headlined, { type, how }: WrongValue): readonly stri
 }
 
 /** In parentheses. It is left out where the cause makes values of this type wrong in no particular way, too. */
-function mannerOf(finding: Headlined, { type, how }: WrongValue): string {
-  const isVague = [`${type}: ${how}`, ...inItsFormat(finding)].some((one) =>
-    one.startsWith(`${type}: another `),
-  )
+function mannerOf(finding: Headlined, { type, how }: ValueSymptom): string {
+  const others = inItsFormat(finding).flatMap((one) => parseValueSymptom(one) ?? [])
+  const isVague = [{ type, how }, ...others].some((one) => one.type === type && isUnspecific(one))
   return isVague || isUnreadable(how) ? '' : ` (${how})`
 }
 
 /** For one cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`. */
 function unreadableText(
   finding: Headlined,
-  { summary, names }: { readonly summary: string; readonly names: readonly string[] },
+  cells: WrongCells | undefined,
+  names: readonly string[],
 ): string | undefined {
   const { sighting, reduced } = finding
-  if (!sighting) return undefined
-  const halves = sighting.types.map((one) => summary.slice(1).split(`) became (not ${one}`))
-  const [right = '', rest = ''] =
-    halves.find(([one = '', other]) => other && !one.includes(' | ')) ?? []
-  const [, reads, text] = /^(?: \(([^()]*)\))?: (.*)\)$/s.exec(rest) ?? []
-  if (text === undefined) return undefined
+  if (!sighting || cells?.expected.length !== 1) return undefined
+  const [right] = cells.expected
+  const [marked] = sighting.types.flatMap(
+    (type) => parseMarked(cells.actual.join(' | '), type) ?? [],
+  )
+  if (!marked) return undefined
+  const { reads, text } = marked
   const needs = sighting.uses?.length ? atStatement(finding) : withDelivery(stepOf(finding))
   const sent = `${right} is sent as ${clip(text, SENT_LENGTH_MAX) || 'an empty text'}${needs}`
   const types = listed(names, TYPES_LENGTH_MAX)
   const these = names.length > 1 ? `values of type ${types} are` : `a value of type ${types} is`
-  if (becameFinite(finding)) return `a wrong value of type ${types} (${FINITE}): ${sent}`
+  if (becameFinite(finding))
+    return `a wrong value of type ${types} (${FAULTS.finiteInfinity}): ${sent}`
   if (reads?.startsWith('oid '))
     return `${these} not in the binary format of the described OID: as ${pgNameOf(reads) ?? reads}, ${sent}`
   // Only where a client was seen to misread such a text is that claimed.
@@ -121,7 +133,7 @@ function unreadableText(
   // If no literal shows it, the engine has computed the text: 1 // 2 gives 0.5.
   const isComputed = reduced?.minimal && sighting.uses?.length && !isOfOneValue(sighting)
   // An ENUM has no format: a text that is none of its labels is another value.
-  if (isComputed || sighting.shows.startsWith('ENUM: '))
+  if (isComputed || parseValueSymptom(sighting.shows)?.type === 'ENUM')
     return `a wrong value of type ${types}: ${sent}`
   const other = describedAs(finding)
   if (other) return `${these} described and sent as ${other}: ${sent}`
@@ -138,24 +150,32 @@ function describedAs(finding: Headlined): string | undefined {
   const { sighting, shows = [] } = finding
   // goldeneye accepts any OID for a type that only DuckDB has, so `shows` cannot have this one.
   const own = nameOfOid(stepOf(finding)?.oid ?? 0)
-  if (sighting?.fault === AS_NESTED_TEXT && /^jsonb?$/.test(own ?? '')) return own
-  const type = `${sighting?.types.join()} became `
-  return pgNameOf(shows.find((one) => one.startsWith(`${type}oid `))?.slice(type.length))
+  if (sighting?.fault === FAULTS.nestedText && /^jsonb?$/.test(own ?? '')) return own
+  const replaced = shows.flatMap((one) => parseReplacement(one) ?? [])
+  return replaced
+    .filter(({ expected }) => expected === sighting?.types.join())
+    .flatMap(({ actual }) => pgNameOf(actual) ?? [])[0]
 }
 
-/** The summary of a wrong row. For a smallest case it shows only the wrong cells, and opaque values without quotes. */
-function wrongCellsOf({ mismatch: { summary }, reduced }: Headlined): string {
-  const [, ...rows] = /^\((.*)\) became \((.*)\)$/s.exec(summary) ?? []
-  const [ours, theirs] = rows.map((row) => row.split(' | '))
-  if (!reduced?.minimal || !ours || ours.length !== theirs?.length || rows[0] === rows[1])
-    return summary
-  const isWrong = (_: string, at: number) => ours[at] !== theirs[at]
+interface WrongCells {
+  readonly expected: readonly string[]
+  readonly actual: readonly string[]
+}
+
+/** The cells of a wrong row. For a minimal case, only the wrong cells, and opaque values without quotes. */
+function wrongCellsOf({ mismatch, reduced }: Headlined): WrongCells | undefined {
+  const { expectedRow: expected, actualRow: actual, modes } = decodeMismatch(mismatch).facts
+  if (!expected || !actual || modes) return undefined
+  const isWrong = (_: string, at: number) => expected[at] !== actual[at]
+  if (!reduced?.minimal || expected.length !== actual.length || !expected.some(isWrong))
+    return { expected, actual }
   const plain = (cell: string) =>
     /^\?"(?!NULL")((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1') ??
-    (cell.replace(/^\?"NULL"/, 'the text NULL') || 'an empty text')
-  return [ours, theirs]
-    .map((cells) => `(${cells.filter(isWrong).map(plain).join(' | ')})`)
-    .join(' became ')
+    (cell.replace(/^\?"NULL"/, NULL_TEXT) || 'an empty text')
+  return {
+    expected: expected.filter(isWrong).map(plain),
+    actual: actual.filter(isWrong).map(plain),
+  }
 }
 
 /** PostgreSQL's name for the type in `oid 25`, or in `oid 25 modifier 0` from a server that sends no modifiers. */

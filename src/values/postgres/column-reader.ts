@@ -65,8 +65,18 @@ export function isMarked(cell: string | null): boolean {
 
 /** The original content of a cell that was marked as not a value of its type; undefined for other cells. */
 export function unreadable(cell: string, type: DuckType): string | undefined {
-  if (!cell.startsWith(NOT + type.name)) return undefined
-  return /^(?: \([^()]*\))?: (.*)$/s.exec(cell.slice(NOT.length + type.name.length))?.[1]
+  return parseMarked(cell, type.name)?.text
+}
+
+/** The parts of a marked cell: its original content, and what clients read or the OID by which they decode it. */
+export function parseMarked(
+  cell: string,
+  typeName: string,
+): { readonly text: string; readonly reads: string | undefined } | undefined {
+  if (!cell.startsWith(NOT + typeName)) return undefined
+  const [, reads, text] =
+    /^(?: \(([^()]*)\))?: (.*)$/s.exec(cell.slice(NOT.length + typeName.length)) ?? []
+  return text === undefined ? undefined : { text, reads }
 }
 
 /** The value in a cell that was marked because clients misread its text; undefined for other cells. */

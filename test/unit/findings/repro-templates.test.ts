@@ -311,3 +311,23 @@ test('when the time is over, the whole wrong value is still tried alone', async 
     { statement: { sql: "SELECT '[1, 2]'::INTEGER[]" } },
   ])
 })
+
+test.each([
+  ['every date is wrong', () => null, '2024-03-15'],
+  ['only dates BC are wrong', (cell: string) => cell, '0044-03-15 (BC)'],
+  ['ordinary dates are wrong in a different way', () => '2024-03-16', '0044-03-15 (BC)'],
+])('the repro has the most ordinary value with the same symptom: %s', async (_, send, shown) => {
+  const answers: Answers = ({ sql }) => {
+    if (sql.includes('TIMESTAMP')) return [DONE, DONE]
+    return sql.includes('2024')
+      ? [rows(['DATE', '2024-03-15']), rows(['DATE', send('2024-03-15')])]
+      : [rows(['DATE', '0044-03-15 BC']), rows(['DATE', null])]
+  }
+  const run = async (plan: Plan) => judged(evidenceOf(plan, answers))
+  const trial = await run(planOf(statement('FROM t')))
+  const found = mismatchOf(trial)
+  const result = found && (await tryTemplates({ trial, ...found }, lab, { run }))
+  expect(result?.shown?.trial.evidence.plan.steps).toMatchObject([
+    { statement: { sql: `SELECT '${shown}'::DATE` } },
+  ])
+})

@@ -919,3 +919,18 @@ test("an oracle's own words get the delivery that the smallest case needs", () =
   expect(said('prepared', SMALLEST)).toBe('it lies, at COMMIT as a prepared statement')
   expect([said('prepared', {}), said(undefined, SMALLEST)]).toEqual(['it lies', 'it lies'])
 })
+
+test.each(['lost-update', undefined])(
+  'a commit that is lost in a failover is called data loss (code %s)',
+  (code) => {
+    const summary =
+      'one of two transactions is overwritten by the other, which has not seen it: a and b'
+    const mismatch = { mismatch: 'lost-commit', code, summary }
+    const showing = (shows: string) =>
+      headline(mismatch, {}, { oracle: 'isolation', sighting: { skeleton: '', types: [], shows } })
+    expect(showing('lost-commit after stop-replication, kill')).toBe(
+      'data loss under injected faults (stop-replication, kill): an acknowledged commit is lost, and another transaction continues from the value before it',
+    )
+    expect(showing('lost-commit')).toBe(summary)
+  },
+)
