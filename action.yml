@@ -2,7 +2,7 @@ name: goldeneye
 description: Runs generated SQL on a server and on DuckDB, and fails for answers that differ
 inputs:
   subject:
-    description: What is tested, such as postgres://me@127.0.0.1:5432/db
+    description: The server to test, such as postgres://me@127.0.0.1:5432/db. Required unless GOLDENEYE_SUBJECT, the command or the config file names one
     default: ""
   baseline:
     description: The last release as a target, or the reports of an earlier run. What they show, too, does not fail the job
@@ -23,11 +23,9 @@ runs:
       shell: bash
       env:
         COMMAND: ${{ inputs.command }}
-        GOLDENEYE_SUBJECT: ${{ inputs.subject }}
-        GOLDENEYE_BASELINE: ${{ inputs.baseline }}
-        GOLDENEYE_WAIT: 60s
-      # xargs reads quotes and executes nothing of the text. It does not start goldeneye, because it would change the exit code.
-      run: words=$(xargs printf '%s\n' <<<"$COMMAND"); mapfile -t words <<<"$words"; node "$GITHUB_ACTION_PATH/dist/src/cli/main.js" "${words[@]}"
+        INPUT_SUBJECT: ${{ inputs.subject }}
+        INPUT_BASELINE: ${{ inputs.baseline }}
+      run: sh "$GITHUB_ACTION_PATH/scripts/action.sh"
     - name: Keep the reports
       if: always()
       uses: actions/upload-artifact@v4

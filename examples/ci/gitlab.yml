@@ -7,10 +7,15 @@ variables:
 goldeneye:
   image: node:22
   script:
-    - test ! -e package-lock.json || npm ci
-    - test -e node_modules/.bin/goldeneye || npm install --no-save "$GOLDENEYE_PACKAGE"
+    - test ! -e package-lock.json || npm ci --allow-git=root
+    - test -e node_modules/.bin/goldeneye || npm install --no-save --allow-git=root "${GOLDENEYE_PACKAGE:?}"
+    # goldeneye rejects an empty subject, so a missing variable fails the job.
+    - export GOLDENEYE_SUBJECT="${GOLDENEYE_SUBJECT:-}"
     # xargs reads quotes and executes nothing of the text.
     - words=$(xargs printf '%s\n' <<<"$GOLDENEYE_COMMAND"); mapfile -t words <<<"$words"; npx goldeneye "${words[@]}"
+  # GitLab accepts one code quality file per job, and a gate writes one per run.
+  after_script:
+    - node -p 'JSON.stringify(process.argv.slice(1).filter(fs.existsSync).flatMap((file) => JSON.parse(fs.readFileSync(file))))' reports/2*/codequality.json > goldeneye-codequality.json
   artifacts:
     when: always
     paths:
@@ -18,4 +23,4 @@ goldeneye:
     # The folder of the run begins with its year. `latest` is a link to it.
     reports:
       junit: reports/2*/junit.xml
-      codequality: reports/2*/codequality.json
+      codequality: goldeneye-codequality.json

@@ -25,6 +25,8 @@ spec:
               args: ["run", "--duration", "1h", "--resume", "--out", "/reports/$(JOB_NAME)"]
               env:
                 - { name: GOLDENEYE_SUBJECT, value: "postgres://me@db.example:5432/lake" }
+                # Without this, a server that is restarting when the pod starts fails the job.
+                - { name: GOLDENEYE_WAIT, value: "10m" }
                 - name: JOB_NAME
                   valueFrom:
                     { fieldRef: { fieldPath: "metadata.labels['batch.kubernetes.io/job-name']" } }

@@ -33,6 +33,8 @@ spec:
             ]
           env:
             - { name: GOLDENEYE_SUBJECT, value: "postgres://me@db.example:5432/lake" }
+            # Without this, a server that is restarting when the pod starts fails the job.
+            - { name: GOLDENEYE_WAIT, value: "10m" }
             - { name: GOLDENEYE_SEED, value: "1" }
             - { name: GOLDENEYE_CASES, value: "10000" }
           # A secret with PGPASSWORD, if the URL needs a password.

@@ -60,6 +60,8 @@ export interface CommitAtRisk {
 
 export interface CommitProtocolTrace {
   readonly attempts: readonly CommitAttempt[]
+  /** Successful inserts into ducklake_snapshot whose snapshot id is neither a literal nor a parameter. */
+  readonly skippedCount: number
   readonly reads: readonly LatestRead[]
   readonly hollow: readonly HollowCommit[]
   readonly atRisk: readonly CommitAtRisk[]

@@ -37,7 +37,14 @@ function judgeProtocol(evidence: Evidence, profile: Profile): Verdict {
     ...habitsOf(protocol, profile),
   ])
   const found = first && concurrent ? { ...first, stepIndex: undefined } : first
-  return withRisks(found ?? agree(), protocol)
+  return withRisks(found ?? agreeIfChecked(protocol), protocol)
+}
+
+/** Correct reads say nothing about commits that the oracle could not follow. */
+function agreeIfChecked({ attempts, skippedCount }: CommitProtocolTrace): Verdict {
+  if (skippedCount <= attempts.length) return agree()
+  const because = `${skippedCount} of ${skippedCount + attempts.length} commits were skipped, because the server computes their snapshot id`
+  return { kind: 'inconclusive', because, ignored: [] }
 }
 
 /** A warning of the endpoint about its own commits breaks no promise yet, so it is reported as ignored. */

@@ -21,6 +21,7 @@ import type {
 } from './attempts.js'
 import {
   claimOf,
+  insertsSnapshot,
   isCatalogCopy,
   isProbe,
   latestAskedOf,
@@ -72,6 +73,7 @@ class Reader {
   private readonly renewals = new Map<string, number>()
   /** Set if the endpoint reports "no transaction" directly after BEGIN. Its transaction status then proves nothing. */
   private isStatusUntold = false
+  private skippedCount = 0
 
   constructor(private readonly profile: Profile) {}
 
@@ -100,8 +102,8 @@ class Reader {
 
   finish(stepCount: number): CommitProtocolTrace {
     for (const session of this.open.keys()) this.leave(session, stepCount)
-    const { attempts, reads, hollow, atRisk, probes, copies } = this
-    return { attempts, reads, hollow, atRisk, probes, copies }
+    const { attempts, reads, hollow, atRisk, probes, copies, skippedCount } = this
+    return { attempts, reads, hollow, atRisk, probes, copies, skippedCount }
   }
 
   private said(said: Said): void {
@@ -184,6 +186,7 @@ class Reader {
   private work(said: Said): void {
     const { session, stepIndex, sql, statement, outcome, status } = said
     const claim = this.claimIn(sql, statement)
+    if (!claim && outcome.kind !== 'error' && insertsSnapshot(sql)) this.skippedCount += 1
     const isOpen = this.open.has(session)
     if (claim && !isOpen) this.begin(session, stepIndex, true)
     if (outcome.kind === 'error') this.failed(said, outcome)

@@ -32,6 +32,10 @@ export function claimOf(sql: string, params: readonly Parameter[]): SnapshotIdCl
   return text && /^\d+$/.test(text) ? { catalog, id: BigInt(text) } : undefined
 }
 
+export function insertsSnapshot(sql: string): boolean {
+  return CLAIM.test(sql)
+}
+
 export function latestAskedOf(sql: string): string | undefined {
   return LATEST.exec(sql)?.[1]
 }

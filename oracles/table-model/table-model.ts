@@ -53,6 +53,11 @@ function judge(evidence: Evidence, profile: Profile): Verdict {
   }
   const reference = { ...subject, records }
   const verdict = differential.judge({ plan: { ...plan, steps }, reference, subject }, profile)
+  const writeCount = predictionsOf(subject).filter(({ isWrite }) => isWrite).length
+  if (verdict.kind === 'agree' && unchecked.length * 2 > writeCount) {
+    const because = `the model skipped ${unchecked.length} of ${writeCount} writes: ${unchecked[0]?.because}`
+    return { kind: 'inconclusive', because, ignored: unchecked }
+  }
   return { ...ofModel(verdict), ignored: unchecked }
 }
 

@@ -73,7 +73,7 @@ function mistakeOf({ message, code }: CommanderError, command: string): UsageErr
   if (code === 'commander.help')
     return new UsageError(
       'this command needs one more word',
-      `use one of those above; npx ${command} --help lists them, too`,
+      `use one of those above; npx --no-install ${command} --help lists them, too`,
     )
   const close = SUGGESTION.exec(message)?.[1]
   const sentence = message.replace(SUGGESTION, '').replace(/^error: /, '')
@@ -82,5 +82,5 @@ function mistakeOf({ message, code }: CommanderError, command: string): UsageErr
     return new UsageError(sentence.replace(/ Allowed choices.*$/, ''), `use one of ${known}`)
   if (close !== undefined) return new UsageError(sentence, `did you mean ${close}?`)
   const listed = code === 'commander.unknownCommand' ? 'commands' : 'flags'
-  return new UsageError(sentence, `npx ${command} --help lists the ${listed}`)
+  return new UsageError(sentence, `npx --no-install ${command} --help lists the ${listed}`)
 }

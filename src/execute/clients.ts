@@ -117,7 +117,9 @@ class Running {
       case 'nodes':
         return this.nodes()
       case 'act':
-        return this.fault(request, () => place.faults.act(request.action, request.node))
+        return this.fault(request, () =>
+          place.faults.act(request.action, request.node, place.signal),
+        )
       case 'repair':
         return this.repair()
       case 'cut':

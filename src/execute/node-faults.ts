@@ -1,10 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import {
-  type FaultAction,
-  type NodeAction,
-  type NodeControl,
-  UNDONE_BY,
-} from '../model/node-control.js'
+import { findUndo, type NodeAction, type NodeControl } from '../model/node-control.js'
 import type { Outcome, Reply, Rows } from '../model/outcome.js'
 import { failure } from './write-progress.js'
 
@@ -37,7 +32,7 @@ export class NodeFaults {
     return { leader, reply: { outcomes: [outcome], status: undefined } }
   }
 
-  async act(action: NodeAction, node: string): Promise<Outcome> {
+  async act(action: NodeAction, node: string, signal?: AbortSignal): Promise<Outcome> {
     const { control } = this
     const before = this.hasAny ? undefined : await control?.whyUnhealthy()
     if (before !== undefined) return failure(`the cluster was not healthy before: ${before}`)
@@ -52,11 +47,18 @@ export class NodeFaults {
     this.toUndo.set(node, undone)
     undone.delete(action)
     // Also where it fails: a part of it may have happened.
-    if (action in UNDONE_BY) undone.add(UNDONE_BY[action as FaultAction])
-    return control.act(action, node).then(
-      () => DONE,
-      (error: Error) => failure(error.message),
-    )
+    const undo = findUndo(action)
+    if (undo) undone.add(undo)
+    const observer = await control.observe?.(action, node)
+    try {
+      await control.act(action, node)
+      const unverified = await observer?.verify(signal)
+      return unverified === undefined ? DONE : failure(unverified)
+    } catch (error) {
+      return failure((error as Error).message)
+    } finally {
+      observer?.close()
+    }
   }
 
   /** Undoes what is left, and waits for the cluster unless the run is interrupted. */
@@ -77,7 +79,7 @@ export class NodeFaults {
     for (;;) {
       const reason = await control.whyUnhealthy()
       if (reason === undefined) return DONE
-      if (signal?.aborted) return failure('the run was interrupted')
+      if (signal?.aborted) return failure(['the run was interrupted', ...failed].join('; '))
       const late = `the cluster is not healthy after ${HEALTHY_WITHIN_MS / 1000} s: ${reason}`
       if (performance.now() > untilMs) return failure([late, ...failed].join('; '))
       await pause(LOOK_EVERY_MS)

@@ -22,6 +22,27 @@ export interface NodeControl {
   leader(): Promise<string | undefined>
   /** Resolves when it is done, which says nothing about how the cluster takes it. Throws with the reason. */
   act(action: NodeAction, node: string): Promise<void>
+  /** Starts to observe a node before `action`. Absent if goldeneye owns the processes and so knows their state. */
+  observe?(action: NodeAction, node: string): Promise<FaultObserver>
   /** Undefined once all nodes are up and have what was acknowledged when they came back; else the reason. */
   whyUnhealthy(): Promise<string | undefined>
+}
+
+/** Checks from outside that a fault command had its effect. The caller must close it. */
+export interface FaultObserver {
+  /** Call it after the command. Returns undefined once the effect is seen, and otherwise the reason. */
+  verify(signal?: AbortSignal): Promise<string | undefined>
+  close(): void
+}
+
+/** A fault that is about to be injected, or that has been repaired. */
+export interface FaultState {
+  readonly action: string
+  readonly node: string
+  readonly isRepaired: boolean
+}
+
+/** Returns the action that repairs a fault, or undefined if `action` needs no repair. */
+export function findUndo(action: string): NodeAction | undefined {
+  return Object.hasOwn(UNDONE_BY, action) ? UNDONE_BY[action as FaultAction] : undefined
 }

@@ -1,4 +1,13 @@
-/** One word of a POSIX shell's command line, quoted where it has to be. */
+/** Quotes one word of a command line if necessary: for PowerShell on Windows, and for a POSIX shell elsewhere. */
 export function shellWord(word: string): string {
+  return process.platform === 'win32' ? quoteForPowerShell(word) : quoteForPosix(word)
+}
+
+function quoteForPosix(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+}
+
+/** PowerShell also ends a string at a typographic single quote. */
+export function quoteForPowerShell(word: string): string {
+  return /^[\w+=:./\\-]+$/.test(word) ? word : `'${word.replaceAll(/['\u2018-\u201b]/g, '$&$&')}'`
 }

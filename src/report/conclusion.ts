@@ -1,5 +1,6 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
+import type { FaultState } from '../model/node-control.js'
 import { type CaseTables, isQuestion, questionsIn } from './case-tables.js'
 import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
 import { type CheckSummary, hasFailed } from './checks/check-summary.js'
@@ -16,6 +17,7 @@ import {
 import { type KnownSummary, seenKnown } from './known.js'
 import { formatCount, percent, plural } from './numbers.js'
 import { onBoth, type WithReference } from './on-both.js'
+import { formatRepair, formatUnrepaired } from './unrepaired.js'
 import { visible } from './visible.js'
 
 /** The result of a run. It is never "passed": a search that finds nothing does not prove that there is nothing. */
@@ -36,6 +38,7 @@ export interface ConclusionFacts extends CaseTables, WithReference {
   readonly findings: readonly FindingSummary[]
   /** If set, check results decide the verdict, and findings only explain it. */
   readonly checks?: CheckSummary
+  readonly unrepaired: readonly FaultState[]
   readonly claims: readonly Claim[]
   readonly open: readonly unknown[]
   /** Mismatches whose case did not finish. */
@@ -135,6 +138,8 @@ const EXECUTED_MIN = 0.1
 
 function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined {
   const { lost, canary, notRun } = evidence
+  const [broken] = evidence.unrepaired
+  if (broken) return { reason: formatUnrepaired(broken), next: formatRepair(broken) }
   const [first] = lost
   if (first) {
     const next = `look why ${first.target} ended, start it again, and run this once more`

@@ -77,7 +77,8 @@ export class EventLog {
     const t = Math.max(0, Math.round(this.options.now() - this.startedAtMs))
     const event = { v: EVENT_VERSION, seq: this.#seq, t, ...body }
     const line = JSON.stringify(maskDeep(event, this.options.mask))
-    const isPrecious = body.type.startsWith('finding-') || body.type === 'run-finished'
+    const isPrecious =
+      body.type.startsWith('finding-') || body.type === 'run-finished' || 'fault' in body
     this.#write(`${line}\n`, isPrecious)
     this.#seq += 1
     const written = eventSchema.parse(JSON.parse(line))

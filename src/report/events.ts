@@ -91,6 +91,8 @@ const targetDescribed = z.object({
   type: z.literal('target-described'),
   role: z.enum(['reference', 'subject']),
   facts: factsSchema,
+  /** The id in the names of everything that this process creates on the target. */
+  owner: z.string().optional(),
 })
 
 const milliseconds = z.number().nonnegative()
@@ -330,6 +332,8 @@ const incident = z.object({
   kind: z.enum(['target-died', 'target-replaced', 'node-killed', 'node-restarted', 'other']),
   target: z.string(),
   detail: z.string(),
+  /** Logged before a fault command runs, and again after its repair. The command is not logged, because it may hold secrets. */
+  fault: z.object({ action: z.string(), node: z.string(), isRepaired: z.boolean() }).optional(),
   /** The case whose mismatch ends here. */
   workload: z.string().optional(),
   index: count.optional(),

@@ -74,7 +74,7 @@ export function faultsText(one: CaseFaults): string {
     `${caused} after ${plural(faults[0]?.acknowledged ?? 0, 'write')}`,
     silenceText(faults),
     `${plural(acknowledged, 'write')} acknowledged`,
-    ...(lostWrites ? [`${lost} lost`] : []),
+    lostWrites ? `${lost} lost` : 'losses unknown: the data was not read afterwards',
   ].join(', ')
 }
 
@@ -82,9 +82,9 @@ export function faultsText(one: CaseFaults): string {
 function harmText(one: CaseFaults): string {
   const { faults } = one
   const leaders = leadersOf(one)
-  const nodes = faults.filter(isHarm)
+  const nodes = faults.filter((fault) => isHarm({ ...fault, because: undefined }))
   const harm = nodes.length > 0 ? nodes : faults.filter(({ action }) => action !== 'repair')
-  return [...groupBy(harm, ({ action }) => action).values()]
+  return [...groupBy(harm, (fault) => (isHarm(fault) ? fault.action : faultText(fault))).values()]
     .map((same) => {
       const [first] = same as [Fault]
       const times = same.length > 1 ? ` ${same.length} times` : ''

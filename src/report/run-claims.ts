@@ -1,17 +1,20 @@
 import { isQuestion } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, factsOf } from './events.js'
+import type { CaseFaults } from './faults.js'
 
 interface RunEvidence {
   readonly stated: readonly EventOf<'claim'>[]
   readonly finished: readonly EventOf<'case-finished'>[]
+  readonly faults: readonly CaseFaults[]
   readonly notRun: readonly EventOf<'case-not-run'>[]
 }
 
 /** Lists the claims that a command has logged, and those that follow from its cases. */
 export function listClaims(evidence: RunEvidence): readonly Claim[] {
   const stated = evidence.stated.map((event) => factsOf<'claim'>(event))
-  return mergeClaims(stated.length > 0 ? stated : claimCases(evidence))
+  const main = stated.length > 0 ? stated : claimCases(evidence)
+  return mergeClaims([...main, ...evidence.faults.flatMap((one) => claimFaults(one, evidence))])
 }
 
 function claimCases({ finished, notRun }: RunEvidence): readonly Claim[] {
@@ -22,4 +25,33 @@ function claimCases({ finished, notRun }: RunEvidence): readonly Claim[] {
   )
   const asked = cases.length + notRun.length
   return [{ what: 'the results are correct', unit: 'case', asked, verified: judged.length }]
+}
+
+/** Each kind of fault is a claim of its own, so that a command that works cannot hide one that does nothing. */
+function claimFaults(one: CaseFaults, { finished }: RunEvidence): readonly Claim[] {
+  const isFinished = finished.some(
+    ({ workload, index }) => workload === one.workload && index === one.index,
+  )
+  const ofNodes = one.faults.filter(({ node }) => node !== undefined)
+  const injected =
+    ofNodes.length > 0 ? ofNodes : one.faults.filter(({ action }) => action === 'cut')
+  // The time limit may end a run in the middle of a case, which says nothing about the fault commands.
+  if (!isFinished) return []
+  return injected.map(({ action, because: failure }) => {
+    const because = failure ?? explainUncounted(one)
+    return {
+      what: `acknowledged writes survive "${action}"`,
+      unit: 'fault',
+      asked: 1,
+      verified: because === undefined ? 1 : 0,
+      because,
+      next: 'see "How faults are verified" in docs/failover.md',
+    }
+  })
+}
+
+function explainUncounted({ faults, lostWrites }: CaseFaults): string | undefined {
+  if (faults.every(({ acknowledged }) => acknowledged === 0))
+    return 'no write was acknowledged before the fault'
+  return lostWrites ? undefined : 'the data could not be read afterwards'
 }

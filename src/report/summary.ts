@@ -8,6 +8,7 @@ import { casesWithFaults } from './faults.js'
 import { groupFindings } from './findings.js'
 import { knownSummaries } from './known.js'
 import { listClaims } from './run-claims.js'
+import { listUnrepaired } from './unrepaired.js'
 import { largestGroups } from './waited.js'
 
 export type RunSummary = Readonly<ReturnType<typeof summarize>>
@@ -26,21 +27,23 @@ export function summarize(events: readonly RunEvent[]) {
   const notRun = unrepeated(of(events, 'case-not-run'))
   const checks = summarizeChecks(events)
   const tables = caseTables(finished, waited)
+  const faults = casesWithFaults(of(events, 'faults-caused'), finished)
   const parts = {
     checks,
     claims: checks
       ? listCheckClaims(checks, tables.totals)
-      : listClaims({ stated: of(events, 'claim'), finished, notRun }),
+      : listClaims({ stated: of(events, 'claim'), finished, notRun, faults }),
     ...tables,
     waited,
-    faults: casesWithFaults(of(events, 'faults-caused'), of(events, 'case-finished')),
+    faults,
     ...groupFindings(events),
     /** Mismatches that did not become a finding and whose case did not finish. */
     unfollowed: unfollowed(events),
     notRun,
     /** Cases that agree now although they showed a mismatch when they were recorded. */
     mended: of(events, 'case-finished').filter((event) => event.mended !== undefined),
-    incidents: counted(of(events, 'incident')),
+    incidents: counted(of(events, 'incident').filter(({ fault }) => !fault)),
+    unrepaired: listUnrepaired(of(events, 'incident').flatMap(({ fault }) => fault ?? [])),
     changes: of(events, 'version-change'),
     lost: of(events, 'target-lost'),
     known: knownSummaries(events),

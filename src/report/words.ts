@@ -27,6 +27,7 @@ import {
 import { type Headlined, headlineOf } from './headline/headline.js'
 import { formatCount, formatDuration, plural } from './numbers.js'
 import type { RunSummary } from './summary.js'
+import { formatRepair, formatUnrepaired } from './unrepaired.js'
 import { visible } from './visible.js'
 
 const STATEMENT_LENGTH_MAX = 160
@@ -201,9 +202,13 @@ export function targetText(facts: TargetFactsOfRun | undefined): string {
   return visible(`${facts.name} ${facts.version}`.trim())
 }
 
-/** Names the subject of a run, and says how much of each claim was verified. */
-export function formatEvidence({ subject, claims }: RunSummary): readonly string[] {
-  return [`subject ${visible(subject?.name ?? 'not reached')}`, ...claims.map(formatClaim)]
+/** Names the subject of a run and its unrepaired nodes, and says how much of each claim was verified. */
+export function formatEvidence({ subject, claims, unrepaired }: RunSummary): readonly string[] {
+  return [
+    `subject ${visible(subject?.name ?? 'not reached')}`,
+    ...unrepaired.map((fault) => `! ${formatUnrepaired(fault)}: ${formatRepair(fault)}`),
+    ...claims.map(formatClaim),
+  ]
 }
 
 /** The commands that run a finding's case again: from the run's folder, and from anywhere if it fits into a command. */

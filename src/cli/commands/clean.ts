@@ -1,12 +1,15 @@
 import { type Dirent, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseDuration } from '../../config/duration.js'
-import { flagOr, resolveSides, type SideSpecs } from '../../config/settings.js'
+import { flagOr, reportsFolder, resolveSides, type SideSpecs } from '../../config/settings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
+import { isHarm } from '../../report/faults.js'
 import { createMasker } from '../../report/mask.js'
 import { formatDuration, plural } from '../../report/numbers.js'
-import { OWN_PREFIX } from '../../targets/own-names.js'
+import { readRun } from '../../report/render.js'
+import { runsIn } from '../../report/runs.js'
+import { OWN_PREFIX, readOwnName } from '../../targets/own-names.js'
 import {
   type LeftoverObject,
   OwnNamesOnEndpoint,
@@ -21,7 +24,8 @@ import {
 } from '../../targets/postgres-protocol/shared-session.js'
 import { type CleaningRules, type CleanupDecision, fateOf } from '../../targets/to-clean.js'
 import { EXIT } from '../exit.js'
-import { printLine } from '../output/lines.js'
+import { printRepairCommands } from '../output/fault-journal.js'
+import { noteLine, printLine } from '../output/lines.js'
 import { runNamed } from '../sides/own-run.js'
 import { endpointsOf } from '../sides/pg-side.js'
 import { ownNamesOnQuack } from '../sides/quack-side.js'
@@ -43,6 +47,51 @@ export async function clean(flags: GivenFlags): Promise<number> {
     olderThanMs: olderThan === undefined ? undefined : parseDuration(olderThan, '--older-than'),
     runNamed,
   }
+  // This comes first, because a paused node does not answer.
+  printUnrepairedFaults(flags)
+  return cleanEndpoint(flags, { rules, isDry: dryRun, print: printLine })
+}
+
+/** Removes only what the given processes created, unless they are still running on this machine. Throws UsageError. */
+export async function removeLeftoversOf(
+  owners: readonly string[],
+  flags: GivenFlags,
+): Promise<void> {
+  const rules = { nowMs: clock.nowMs(), olderThanMs: 0, runNamed }
+  await cleanEndpoint(flags, { rules, isDry: false, print: noteLine, owners })
+}
+
+/** How many of the latest runs `clean` searches for unrepaired faults. */
+const RUNS_READ_MAX = 20
+
+/** Only prints: the user may have repaired the node since, and a second `start` can harm a running node. */
+function printUnrepairedFaults(flags: GivenFlags): void {
+  const { subject, faults } = resolveSides({ ...flags, reference: 'none' })
+  if (!faults) return
+  for (const folder of runsIn(reportsFolder(flags)).slice(-RUNS_READ_MAX).toReversed()) {
+    try {
+      const run = readRun(folder)
+      if (run.subject?.name !== subject.name) continue
+      printRepairCommands(run.unrepaired, faults)
+      // A run injects faults only into a healthy cluster, so older faults were repaired by then.
+      if (run.unrepaired.length > 0 || run.faults.some((one) => one.faults.some(isHarm))) return
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error
+      noteLine(`could not check ${folder} for unrepaired faults: ${error.message}`)
+    }
+  }
+}
+
+interface Cleaning extends Omit<Removing, 'say'> {
+  readonly print: (line: string) => void
+  /** Limits the cleanup to the names that these processes created. */
+  readonly owners?: readonly string[]
+}
+
+async function cleanEndpoint(
+  flags: GivenFlags,
+  { rules, isDry, print, owners }: Cleaning,
+): Promise<number> {
   const { spec, passwords, extensionDirectory } = endpointNamed(flags)
   const secrets: string[] = []
   const onSecret = (secret: string) => secrets.push(secret)
@@ -51,17 +100,18 @@ export async function clean(flags: GivenFlags): Promise<number> {
     spec.kind === 'quack' &&
     (await ownNamesOnQuack(spec, { passwords, onSecret, extensionDirectory }))
   const mask = createMasker(secrets)
-  const say = (line: string) => void printLine(mask(line))
-  for (const one of endpoints) await endAbandoned(one, { isDry: dryRun, say })
+  const say = (line: string) => print(mask(line))
+  if (!owners) for (const one of endpoints) await endAbandoned(one, { isDry, say })
   const endpoint = others || (await OwnNamesOnEndpoint.open(endpoints))
   try {
-    const found = await leftoversOn(endpoint, spec)
+    const isOwned = ({ name }: Leftover) => owners?.includes(readOwnName(name)?.run ?? '') ?? true
+    const found = (await leftoversOn(endpoint, spec)).filter(isOwned)
     if (found.length === 0) {
       const places = endpoints.map(addressOf).join(', ') || spec.name
-      say(`nothing on ${places} has a name that begins with goldeneye_`)
+      if (!owners) say(`nothing on ${places} has a name that begins with goldeneye_`)
       return EXIT.agree
     }
-    return await removeAll(found, { rules, isDry: dryRun, say })
+    return await removeAll(found, { rules, isDry, say })
   } finally {
     await endpoint.close()
   }

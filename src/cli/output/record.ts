@@ -30,7 +30,7 @@ import {
 import { type RunSummary, summarize } from '../../report/summary.js'
 import type { GivenFlags } from '../commands/flags.js'
 import { EXIT } from '../exit.js'
-import { clock, version } from '../surroundings.js'
+import { clock, THIS_RUN, version } from '../surroundings.js'
 import { writeOwn } from './guard.js'
 import { tellJob } from './job.js'
 
@@ -209,6 +209,6 @@ export function firstEvents(
   return [
     { type: 'run-started', ...run, tool: version(), node: process.version, platform },
     targetDescription('reference', facts.reference),
-    targetDescription('subject', facts.subject),
+    { type: 'target-described', role: 'subject', facts: facts.subject, owner: THIS_RUN },
   ]
 }

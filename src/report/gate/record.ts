@@ -10,6 +10,7 @@ import { elsewhereText, isCounted, otherNames } from '../findings.js'
 import { readEvents } from '../read-events.js'
 import { remarksOf } from '../remarks.js'
 import { of, summarize } from '../summary.js'
+import { formatUnrepaired } from '../unrepaired.js'
 import { titleOf } from '../words.js'
 
 const SCHEMA = 'goldeneye.gate/1'
@@ -123,12 +124,15 @@ export function gateRun(folder: string, name: string) {
     reference,
     subject,
     ...totals,
-    faults: sum(summary.faults, ({ faults }) => faults.filter((one) => !one.because).length),
+    faults: sum(
+      summary.faults,
+      ({ faults }) => faults.filter((one) => !one.because && one.action !== 'repair').length,
+    ),
     findings: findings
       .filter(isCounted)
       .map((one) => ({ id: one.id, title: titleOf(one), alsoAs: otherNames(one, findings) })),
     refused: [...leftOut, ...linesOf(REFUSED)],
-    open: [...linesOf(OPEN), ...elsewhere],
+    open: [...summary.unrepaired.map(formatUnrepaired), ...linesOf(OPEN), ...elsewhere],
     hashes: {
       plans: digestOf(cases, ({ plan }) => plan),
       answers: digestOf(cases, ({ answers }) => answers),

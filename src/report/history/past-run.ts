@@ -12,9 +12,9 @@ const NAMES = /(?<=^-- finding: )\S+|(?<=^-- answers: .*)\w+/gm
 
 export function pastRun(summary: RunSummary, link: string) {
   const { started, reference, subject, verdict, finished, elapsedMs, totals } = summary
-  const { startedAt, seed, tool } = started
+  const { startedAt, seed, tool, name } = started
   return {
-    ...{ link, startedAt, seed, tool, verdict, elapsedMs },
+    ...{ link, name, startedAt, seed, tool, verdict, elapsedMs },
     /** Runs on one subject are compared with each other. */
     subject: subject?.name ?? 'not reached',
     versions: [reference?.version ?? 'none', subject?.version ?? ''],

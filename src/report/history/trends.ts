@@ -45,7 +45,7 @@ function trendOf({ id, title }: { id: string; title: string }, runs: readonly Pa
     const sight = sights[at] ?? 'unsaid'
     return sight === 'unsaid' ? [] : [{ seed, sight, isSeen: sight !== 'unseen' }]
   })
-  return { id, title, sights, trend: trendIn(said) }
+  return { id, title, sights, trend: trendIn(said, sights.at(-1) === 'seen') }
 }
 
 interface Said {
@@ -54,12 +54,13 @@ interface Said {
   readonly isSeen: boolean
 }
 
-function trendIn(said: readonly Said[]): Trend {
+function trendIn(said: readonly Said[], isInLastRun: boolean): Trend {
   const last = said.at(-1)
   if (last?.sight === 'accepted') return 'accepted'
   const alike = said.filter(({ seed }) => seed === last?.seed)
   const begins = alike.filter(({ isSeen }, at) => isSeen && !alike[at - 1]?.isSeen)
   if (said.some(({ sight }) => sight === 'flaky') || begins.length > 1) return 'flaky'
   if (!last?.isSeen) return begins.length > 0 ? 'gone' : 'not seen'
-  return said.length > 1 && said.filter(({ isSeen }) => isSeen).length === 1 ? 'new' : 'old'
+  const isSeenOnce = said.filter(({ isSeen }) => isSeen).length === 1
+  return isSeenOnce && (said.length > 1 || isInLastRun) ? 'new' : 'old'
 }

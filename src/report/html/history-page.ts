@@ -1,3 +1,4 @@
+import { clip } from '../../model/clip.js'
 import { groupBy } from '../../model/group-by.js'
 import { wordTable } from '../../model/word-table.js'
 import { LOOKS } from '../conclusion.js'
@@ -5,6 +6,7 @@ import type { TextColour } from '../console/paint.js'
 import type { PastRun } from '../history/past-run.js'
 import { type FindingTrend, type Sight, TRENDS, trendsIn } from '../history/trends.js'
 import { formatCount, formatDuration, formatRate, plural } from '../numbers.js'
+import { visible } from '../visible.js'
 import { framed } from './frame.js'
 import { card, section, seen, table } from './parts.js'
 import { type Html, html } from './template.js'
@@ -88,7 +90,8 @@ function lineOver(
   label: string,
   numberOf: (run: PastRun) => number,
 ): Html {
-  const most = Math.max(1, ...runs.map(numberOf))
+  // An even maximum makes the middle label a whole number.
+  const most = 2 * Math.ceil(Math.max(1, ...runs.map(numberOf)) / 2)
   const x = timeScale(runs.length - 1)
   const y = (value: number) => Math.round(HEIGHT * (1 - value / most))
   const places = runs.map((run, at) => `${x(at)} ${y(numberOf(run))}`)
@@ -105,9 +108,18 @@ const NUMBERS = ['findings', 'cases', 'statements', 'a second', 'features', 'tim
 
 const VERDICTS = wordTable({ 'our-bug': 'a bug in goldeneye' })
 
+const VERSION_LENGTH_MAX = 24
+
+/** PostgreSQL appends its platform and compiler to its version. The tooltip has the whole text. */
+function shortenVersion(version: string): Html {
+  const short = clip(version.replace(/(?: \(| on |, ).*/s, ''), VERSION_LENGTH_MAX)
+  return html`<span title="${visible(version)}">${seen(short)}</span>`
+}
+
 function runTable(runs: readonly PastRun[]): Html {
   const rows = runs.map((run) => [
     html`<a href="${run.link}">${run.startedAt.slice(0, 16).replace('T', ' ')}</a>`,
+    run.name,
     `${LOOKS[run.verdict].glyph} ${VERDICTS[run.verdict] ?? run.verdict}`,
     formatCount(run.findings.length),
     formatCount(run.cases),
@@ -116,8 +128,8 @@ function runTable(runs: readonly PastRun[]): Html {
     formatCount(run.reached),
     formatDuration(run.elapsedMs),
     run.seed,
-    ...run.versions,
+    ...run.versions.map(shortenVersion),
   ])
-  const heads = ['run', 'result', ...NUMBERS, 'seed', 'reference', 'subject']
+  const heads = ['run', 'name', 'result', ...NUMBERS, 'seed', 'reference', 'subject']
   return table({ heads, rows, numbers: ['run', ...NUMBERS] })
 }

@@ -1,10 +1,11 @@
 import type { TargetFactsOfRun } from '../events.js'
+import { faultsText } from '../faults.js'
 import { isCounted } from '../findings.js'
 import { formatDuration, plural } from '../numbers.js'
 import { remarksOf } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { oracleTable, workloadTable } from '../tables.js'
-import { targetText, titleOf } from '../words.js'
+import { formatEvidence, targetText, titleOf } from '../words.js'
 import { faults } from './faults/faults.js'
 import { findingArticle } from './finding.js'
 import { framed } from './frame.js'
@@ -14,11 +15,17 @@ import { waits } from './waits/waits.js'
 
 const FINDINGS_SHOWN_MAX = 40
 
+const FAULTS_ON_TOP_MAX = 3
+
 const CONFIG_LENGTH_MAX = 50_000
 
 export function reportPage(summary: RunSummary, folder: string): string {
   const { started, verdict, reason, exitCode, next } = summary
   const conclusion = seen(summary.conclusion)
+  const evidence = [
+    ...summary.faults.slice(0, FAULTS_ON_TOP_MAX).map(faultsText),
+    ...formatEvidence(summary),
+  ]
   return framed({
     title: conclusion,
     tool: started.tool,
@@ -27,11 +34,12 @@ export function reportPage(summary: RunSummary, folder: string): string {
     verdict,
     conclusion,
     below: html`<p class="soft">${seen(reason)} · exit code ${exitCode}</p>
-${next !== undefined && html`<p>next: ${seen(next)}</p>`}`,
+${next !== undefined && html`<p>next: ${seen(next)}</p>`}
+${evidence.map((line) => html`<p class="soft">${line}</p>`)}`,
     content: html`${factList(summary)}
 ${findings(summary, folder)}
-${[oracleTable(summary), workloadTable(summary)].map(tableSection)}
 ${faults(summary)}
+${[oracleTable(summary), workloadTable(summary)].map(tableSection)}
 ${waits(summary)}
 ${remarksOf(summary).map(({ title, lines }) => section(title, card(list(lines))))}
 ${environment(summary)}`,

@@ -6,7 +6,15 @@ import { type FindingSummary, isCounted, uncountedText } from '../findings.js'
 import { knownText, seenKnown } from '../known.js'
 import { plural } from '../numbers.js'
 import type { RunSummary } from '../summary.js'
-import { graverTexts, inEachFile, kindText, notRunText, replayLines, titleOf } from '../words.js'
+import {
+  formatEvidence,
+  graverTexts,
+  inEachFile,
+  kindText,
+  notRunText,
+  replayLines,
+  titleOf,
+} from '../words.js'
 import { findingText } from './finding-text.js'
 
 // The library's types describe an ES module with a default export, but Node returns the builder itself.
@@ -65,7 +73,8 @@ function knownSuite(builder: Builder, { known }: RunSummary): void {
 /** Fails if the run proves nothing (exit codes 3 and 4), because the other tests would all pass. */
 function runSuite(suite: TestSuite, summary: RunSummary): void {
   const test = suite.testCase().className(RUN_SUITE).name('the run is conclusive')
-  test.time(summary.elapsedMs / 1000).standardOutput(xmlSafe(summary.conclusion))
+  const output = [summary.conclusion, ...formatEvidence(summary)].join('\n')
+  test.time(summary.elapsedMs / 1000).standardOutput(xmlSafe(output))
   const conclusive = summary.verdict === 'agree' || summary.verdict === 'findings'
   if (!conclusive) test.error(xmlSafe(summary.conclusion), summary.verdict)
 }

@@ -8,6 +8,7 @@ import type { RunSummary } from '../summary.js'
 import { oracleTable, type ReportTable, voteTable, workloadTable } from '../tables.js'
 import { visible } from '../visible.js'
 import {
+  formatEvidence,
   graverTexts,
   nextText,
   replayLines,
@@ -49,6 +50,7 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
     ...uncounted(summary).map(list),
     `${plain(summary.reason)} (exit code ${summary.exitCode})`,
     ...(next === undefined ? [] : [`Next: ${plain(next)}`]),
+    list({ title: 'Evidence', lines: formatEvidence(summary) }),
     [
       `reference ${plain(targetText(summary.reference))}`,
       `subject ${plain(targetText(summary.subject))}`,

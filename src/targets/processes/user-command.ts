@@ -1,4 +1,4 @@
-import { type SpawnOptions, spawn } from 'node:child_process'
+import { type SpawnOptions, spawn, spawnSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { closeSync, fstatSync, openSync, readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,7 +7,7 @@ import { clip } from '../../model/clip.js'
 
 /** Starts a command of the user's shell, without input and in a process group of its own. What it starts may outlive this process. */
 export function startCommand(command: string, output: SpawnOptions['stdio'] = 'ignore') {
-  const child = spawn(command, { shell: true, detached: true, stdio: output })
+  const child = spawn(command, { shell: true, detached: true, windowsHide: true, stdio: output })
   child.unref()
   const ended = new Promise<number | undefined>((resolve) => {
     child.on('error', () => resolve(undefined))
@@ -27,7 +27,7 @@ export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promi
     let isLate = false
     const timer = setTimeout(() => {
       isLate = true
-      if (pid !== undefined) process.kill(-pid, 'SIGKILL')
+      if (pid !== undefined) killProcessTree(pid)
     }, msMax)
     const code = await ended
     clearTimeout(timer)
@@ -37,6 +37,20 @@ export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promi
     throw new Error(`the command failed: ${clip(reason, REASON_MAX)}`)
   } finally {
     for (const file of [printed, complained]) closeSync(file)
+  }
+}
+
+/** Kills a command from `startCommand` and its children. Does nothing if they have already ended. */
+export function killProcessTree(pid: number): void {
+  // Windows has no process groups.
+  if (process.platform === 'win32') {
+    spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' })
+    return
+  }
+  try {
+    process.kill(-pid, 'SIGKILL')
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
   }
 }
 

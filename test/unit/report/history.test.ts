@@ -23,7 +23,7 @@ function runsThat(sights: string, seed = '42'): readonly PastRun[] {
 
 test.each([
   ['--x', '42', 'new'],
-  ['x', '42', 'old'],
+  ['x', '42', 'new'],
   ['-xx', '42', 'old'],
   ['xx-', '42', 'gone'],
   ['xx-?', '42', 'gone'],
@@ -49,7 +49,7 @@ test('subjects are compared with themselves only', () => {
   const [first, last] = runsThat('x-')
   if (!first || !last) throw new Error('there are two runs')
   expect(historyText([first, last])).toBe('findings: 1 gone in 2 runs')
-  expect(historyText([first, { ...last, subject: 'other' }])).toBe('findings: 1 old in 2 runs')
+  expect(historyText([first, { ...last, subject: 'other' }])).toBe('findings: 1 new in 2 runs')
 })
 
 test('a finding is not gone where a shorter run has ended before its case', () => {

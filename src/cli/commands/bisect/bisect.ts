@@ -1,3 +1,4 @@
+import { countStatements } from '../../../campaign/events/case-events.js'
 import { caseName, loadCase } from '../../../cases/import/load.js'
 import { parseDuration } from '../../../config/duration.js'
 import { reportsFolder } from '../../../config/settings.js'
@@ -5,6 +6,8 @@ import { duckdbTarget, parseTargetSpec, type TargetSpec } from '../../../config/
 import { KnownDifferences } from '../../../findings/accepted/known-differences.js'
 import { UsageError } from '../../../model/errors.js'
 import { mismatchesIn } from '../../../model/verdict.js'
+import { sum } from '../../../report/case-tables.js'
+import type { Claim } from '../../../report/events.js'
 import { visible } from '../../../report/visible.js'
 import { knownVersions } from '../../../targets/duckdb/other-versions.js'
 import type { Trial } from '../../../trial/trial.js'
@@ -12,6 +15,7 @@ import { whyUnreadable } from '../../../trial/unreadable.js'
 import { EXIT } from '../../exit.js'
 import { oneFile } from '../../one-case.js'
 import { noteLine, printLine } from '../../output/lines.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import { versionsFolder } from '../../sides/duckdb-side.js'
 import { bundledVersion } from '../../sides/own-version.js'
@@ -53,7 +57,8 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
   }
   if (found === undefined) {
     print(`${last?.name} gives the same answers as ${from.name}`)
-    return EXIT.agree
+    const claims = [...trials].map(([{ name }, trial]) => claimStatements(name, trial))
+    return requireEvidence(EXIT.agree, claims, flags)
   }
   const [before, first] = versions.slice(found - 1, found + 1) as [DuckDBSpec, DuckDBSpec]
   print(
@@ -68,6 +73,20 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
   for (const { summary } of summariesOf(trial)) print(summary)
   print(`npx goldeneye replay ${caseName(word)} --reference ${before.name} --subject ${first.name}`)
   return EXIT.findings
+}
+
+/** Two versions that both fail to bind a statement have not run it. */
+function claimStatements(version: string, { evidence }: Trial): Claim {
+  const { statements, executedOnBoth, failedOnBoth, failures } = countStatements(evidence)
+  return {
+    what: `${version} gives the same results`,
+    unit: 'statement',
+    asked: statements,
+    verified: executedOnBoth + failedOnBoth - sum(failures, ({ count }) => count),
+    shareMin: 0.5,
+    because: failures[0]?.because,
+    next: 'make the case create everything that its statements need',
+  }
 }
 
 function print(line: string): void {

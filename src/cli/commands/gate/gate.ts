@@ -7,6 +7,7 @@ import { shellWord } from '../../../model/shell-word.js'
 import { LOOKS, verdictOf } from '../../../report/conclusion.js'
 import { painter } from '../../../report/console/paint.js'
 import { terminalOf } from '../../../report/console/terminal.js'
+import type { Claim } from '../../../report/events.js'
 import { changesSince } from '../../../report/gate/compare.js'
 import { gatePage, type Since } from '../../../report/gate/page.js'
 import {
@@ -23,6 +24,7 @@ import { shownPath, writeWhole } from '../../../report/render.js'
 import { visible } from '../../../report/visible.js'
 import { EXIT } from '../../exit.js'
 import { noteLine, printLine } from '../../output/lines.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { clock, version } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { VERBS } from '../verbs/verbs.js'
@@ -58,13 +60,32 @@ export async function gate(names: readonly string[], flags: GivenFlags): Promise
   })
   const since = before && against ? { file: against, ...changesSince(before, record) } : undefined
   const change = since?.worse.length ? EXIT.findings : EXIT.agree
-  const exitCode = worstOf([...done.map((group) => group.exitCode), change])
+  const worst = worstOf([...done.map((group) => group.exitCode), change])
+  const exitCode = requireEvidence(worst, [claimCommands(groups, done)])
   const page = join(out, 'gate.html')
   writeWhole(join(out, 'gate.json'), `${JSON.stringify(record, null, 1)}\n`)
   writeWhole(page, gatePage(record, exitCode, since))
   tell(record, since)
   printLine(`report ${shownPath(page)}`)
   return exitCode
+}
+
+/** These commands give a verdict without writing the report of a run. */
+const VERDICT_WITHOUT_REPORT = /^(?:probe|bisect|check|known check)\b/
+
+/** A command such as `list` or `run --dry-run` exits 0 and tests nothing. */
+function claimCommands(groups: readonly CheckGroup[], done: readonly GateGroup[]): Claim {
+  const verbs = groups.flatMap(({ commands }) => commands.map(verbOf))
+  const hasVerdict = ({ run, exitCode }: GateCommand, at: number) =>
+    exitCode <= EXIT.findings && (run !== undefined || VERDICT_WITHOUT_REPORT.test(verbs[at] ?? ''))
+  return {
+    what: 'the subject passes the gate',
+    unit: 'command',
+    asked: verbs.length,
+    verified: done.flatMap(({ commands }) => commands).filter(hasVerdict).length,
+    because: 'no verdict',
+    next: 'include a command that tests the subject, such as "run", and fix those that were inconclusive',
+  }
 }
 
 /** Without the groups that nobody wants to see now. */
@@ -152,6 +173,9 @@ function tell(record: GateRecord, since: Since | undefined): void {
     for (const { conclusion } of commands)
       printLine(`  ${paint(tone, glyph)} ${visible(name).padEnd(width)}  ${visible(conclusion)}`)
   }
+  const commands = record.groups.flatMap((group) => group.commands)
+  for (const name of new Set(commands.flatMap(({ run }) => run?.subject?.name ?? [])))
+    printLine(`  subject ${visible(name)}`)
   for (const text of since?.worse ?? []) printLine(paint('fail', `  worse: ${text}`))
   for (const text of since?.other ?? []) printLine(`  different: ${text}`)
 }

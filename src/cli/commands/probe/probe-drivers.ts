@@ -5,9 +5,11 @@ import { probePage, probeText } from '../../../probe/document.js'
 import { HABITS } from '../../../probe/driver-habits.js'
 import { driversDocument, driversJson, probeDrivers } from '../../../probe/drivers.js'
 import { EXIT } from '../../exit.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { clock, nextScope, version } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { probe, refuseWithoutWire } from './probe.js'
+import { applyClaim, claimDrivers } from './probe-claims.js'
 
 const TIMEOUT_MS = 10_000
 
@@ -33,10 +35,11 @@ export async function probeDriversOf(flags: GivenFlags): Promise<number> {
     const { name, version: said } = subject.target.facts
     const endpoint = { name, version: said, profile: profile.name }
     const report = { endpoint, reference: reference.target.facts.version, date, drivers }
-    const document = driversDocument(report)
+    const claim = claimDrivers(report)
+    const document = applyClaim(driversDocument(report), claim)
     write('html', () => probePage(document, version()))
     write('json', () => driversJson(report))
     print(probeText(document, hasColours))
-    return EXIT[document.verdict]
+    return requireEvidence(EXIT[document.verdict], [claim], flags)
   })
 }

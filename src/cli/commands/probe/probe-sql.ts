@@ -8,9 +8,11 @@ import { probePage, probeText } from '../../../probe/document.js'
 import { visible } from '../../../report/visible.js'
 import { EXIT } from '../../exit.js'
 import { noteLine } from '../../output/lines.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { nextScope, version } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { probe } from './probe.js'
+import { applyClaim, claimFeatures } from './probe-claims.js'
 
 /** `goldeneye probe sql`: what an endpoint makes of DuckDB's SQL, or what changed in that. Gives the exit code. */
 export async function probeSql(flags: GivenFlags): Promise<number> {
@@ -29,7 +31,8 @@ export async function probeSql(flags: GivenFlags): Promise<number> {
           progress(`${done}/${of} features  ${kind} ${visible(name)}`, done === of),
       },
     )
-    const document = contractDocument(report)
+    const claim = claimFeatures(report)
+    const document = applyClaim(contractDocument(report), claim)
     const after = contractOf(report)
     write('html', () => probePage(document, version()))
     write('json', () => contractJson(report))
@@ -37,13 +40,14 @@ export async function probeSql(flags: GivenFlags): Promise<number> {
     else if (output !== undefined) noteLine(`${output} is not written, as not all was asked`)
     if (!before || report.ended !== undefined) {
       print(probeText(document, hasColours))
-      return EXIT[document.verdict]
+      return requireEvidence(EXIT[document.verdict], [claim], flags)
     }
     const all = contractChanges(before, after, report.features)
     const changes = all.filter((change) => feature === undefined || change.after !== undefined)
     const versions = `${visible(before.endpoint)} → ${visible(after.endpoint)}`
     print(changesText(changes, `${against}: ${versions}`))
-    return changes.some(({ isWorse }) => isWorse) ? EXIT.findings : EXIT.agree
+    const exitCode = changes.some(({ isWorse }) => isWorse) ? EXIT.findings : EXIT.agree
+    return requireEvidence(exitCode, [claim], flags)
   })
 }
 

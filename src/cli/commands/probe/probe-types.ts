@@ -13,9 +13,11 @@ import { visible } from '../../../report/visible.js'
 import { printProfileFile, readProfileFile } from '../../../targets/profile/profile-file.js'
 import { typeKey } from '../../../types/duck-type.js'
 import { EXIT } from '../../exit.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { version } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { probe, refuseWithoutWire } from './probe.js'
+import { applyClaim, claimTypes } from './probe-claims.js'
 
 function probedTypes({ type: names }: GivenFlags): readonly ProbedType[] | undefined {
   const found = names?.flatMap((name) => {
@@ -49,11 +51,12 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
         progress(`${counts}  ${visible(row.type)}`, done === of)
       },
     })
-    const document = matrixDocument(report)
+    const claim = claimTypes(report)
+    const document = applyClaim(matrixDocument(report), claim)
     write('html', () => probePage(document, version()))
     write('json', () => matrixJson(report))
     print(probeText(document, hasColours))
-    return EXIT[document.verdict]
+    return requireEvidence(EXIT[document.verdict], [claim], flags)
   })
 }
 
@@ -63,11 +66,15 @@ export async function probeProfile(flags: GivenFlags): Promise<number> {
   const types = probedTypes(flags)
   const before = flags.against === undefined ? undefined : readProfileFile(flags.against)
   return probe(flags, async ({ progress, print, write, ...sides }) => {
+    let probedCount = 0
     const after = await learnProfile({
       ...sides,
       base: sides.profile,
       types,
-      onType: (type, done, of) => progress(`${done}/${of} types  ${visible(type)}`, done === of),
+      onType: (type, done, of) => {
+        probedCount = done
+        progress(`${done}/${of} types  ${visible(type)}`, done === of)
+      },
     })
     write('output', () => printProfileFile(after))
     if (!before) {
@@ -78,6 +85,12 @@ export async function probeProfile(flags: GivenFlags): Promise<number> {
     const changes = profileChanges({ ...before, types: Object.fromEntries(shared) }, after)
     const versions = `${visible(before.endpoint)} → ${visible(after.endpoint)}`
     print(changesText(changes, `${flags.against}: ${versions}`))
-    return changes.length > 0 ? EXIT.findings : EXIT.agree
+    const claim = {
+      what: `the profile of ${sides.subject.target.facts.name} is unchanged`,
+      unit: 'type',
+      asked: (types ?? PROBED_TYPES).length,
+      verified: probedCount,
+    }
+    return requireEvidence(changes.length > 0 ? EXIT.findings : EXIT.agree, [claim], flags)
   })
 }

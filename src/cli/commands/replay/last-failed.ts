@@ -5,6 +5,7 @@ import { withCause } from '../../../report/findings.js'
 import { readRun } from '../../../report/render.js'
 import { EXIT } from '../../exit.js'
 import { printLine } from '../../output/lines.js'
+import { requireEvidence } from '../../output/verdict.js'
 import type { GivenFlags } from '../flags.js'
 import { replay } from './replay.js'
 
@@ -15,7 +16,8 @@ export async function replayLastFailed(flags: GivenFlags): Promise<number> {
   if (folder === undefined)
     throw new UsageError(`there is no run below ${reports}`, 'run it without --last-failed first')
   const { workload: names = [] } = flags
-  const failed = withCause(readRun(folder).findings).filter(
+  const { findings, verdict, reason } = readRun(folder)
+  const failed = withCause(findings).filter(
     ({ workload }) => names.length === 0 || names.includes(workload),
   )
   if (failed.length > 0)
@@ -24,5 +26,13 @@ export async function replayLastFailed(flags: GivenFlags): Promise<number> {
       flags,
     )
   printLine(`nothing to run: the last run, ${folder}, has no finding`)
-  return EXIT.agree
+  const claim = {
+    what: 'the last run left nothing to fix',
+    unit: 'run',
+    asked: 1,
+    verified: verdict === 'agree' || verdict === 'findings' ? 1 : 0,
+    because: reason,
+    next: 'run it again without --last-failed',
+  }
+  return requireEvidence(EXIT.agree, [claim], flags)
 }

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { renderRun, shownPath } from '../../../report/render.js'
 import { visible } from '../../../report/visible.js'
-import { leftOpenTexts } from '../../../report/words.js'
+import { formatEvidence, leftOpenTexts } from '../../../report/words.js'
 import { printLine } from '../../output/lines.js'
 
 /** `goldeneye report <run>`: renders everything in a run's folder again from its events. */
@@ -10,7 +10,12 @@ export async function report(folder: string): Promise<number> {
   const run = existsSync(folder) ? realpathSync(folder) : folder
   const summary = renderRun(run)
   const seen = leftOpenTexts(summary).map((text) => `! ${text}`)
-  const lines = [visible(summary.conclusion), ...seen, `${shownPath(run)}/index.html`]
+  const lines = [
+    visible(summary.conclusion),
+    ...seen,
+    ...formatEvidence(summary),
+    `${shownPath(run)}/index.html`,
+  ]
   printLine(lines.join('\n'))
   return 0
 }

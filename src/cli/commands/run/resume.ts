@@ -1,7 +1,9 @@
 import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { type RunSoFar, soFar } from '../../../campaign/so-far.js'
-import { reportsFolder } from '../../../config/settings.js'
+import { loadConfig } from '../../../config/config.js'
+import { configFromEnvironment } from '../../../config/find-config.js'
+import { flagOr, reportsFolder } from '../../../config/settings.js'
 import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
 import { isQuestion } from '../../../report/case-tables.js'
@@ -58,11 +60,31 @@ export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest
   }
   // A folder of runs as the baseline would now mean this run itself.
   const earlier = typeof started.config.baseline === 'string' && { baseline: had.baseline }
-  const request = runRequest({ ...had, ...now, ...earlier, resumed })
+  const request = runRequest({
+    ...had,
+    ...restorePasswords(had, given),
+    ...now,
+    ...earlier,
+    resumed,
+  })
   refuseOtherCases(started, request)
   const { durationMs } = request.search
   const leftMs = durationMs && Math.max(0, durationMs - summary.elapsedMs)
   return { ...request, search: { ...request.search, durationMs: leftMs } }
+}
+
+/** The log has each URL without its password. If the environment or the config file has the same URL, that one is used. */
+function restorePasswords(had: GivenFlags, given: GivenFlags): GivenFlags {
+  const { reference, subject } = loadConfig(given.config ?? had.config ?? configFromEnvironment())
+  const current = {
+    reference: flagOr(undefined, 'reference', reference),
+    subject: flagOr(undefined, 'subject', subject),
+    baseline: flagOr(undefined, 'baseline'),
+  }
+  const names = (['reference', 'subject', 'baseline'] as const).filter(
+    (name) => withoutPassword(current[name] ?? '') === had[name],
+  )
+  return Object.fromEntries(names.map((name) => [name, current[name]]))
 }
 
 function isGiven(value: unknown): boolean {

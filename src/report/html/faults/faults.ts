@@ -14,8 +14,8 @@ export function faults({ faults: cases }: RunSummary): HtmlFragment {
     const lost = lostText(one)
     return html`<h3>${seen(faulty.title)}</h3>
 ${lost !== undefined && html`<p class="loss">${lost}</p>`}
-${table(faulty)}
-${at < CHARTS_MAX && html`${legend()}${faultChart(one)}`}`
+${at < CHARTS_MAX && html`${legend()}${faultChart(one)}`}
+${table(faulty)}`
   })
   return section('Faults, and who could write', shown.map(card))
 }

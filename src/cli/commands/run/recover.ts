@@ -1,0 +1,64 @@
+import { endpointOf } from '../../../config/settings.js'
+import { UsageError } from '../../../model/errors.js'
+import type { FaultState } from '../../../model/node-control.js'
+import { EVENT_VERSION, type RunEvent } from '../../../report/events.js'
+import { createMasker } from '../../../report/mask.js'
+import { of } from '../../../report/summary.js'
+import { runCommand } from '../../../targets/processes/user-command.js'
+import {
+  describeFault,
+  findRepairCommand,
+  printRepairCommands,
+} from '../../output/fault-journal.js'
+import { noteLine } from '../../output/lines.js'
+import { runNamed } from '../../sides/own-run.js'
+import { removeLeftoversOf } from '../clean.js'
+import { isOver, type ResumedRun } from './resume.js'
+import type { RunRequest } from './run-request.js'
+
+/** Runs the repair commands for the faults that a killed run left. Returns the request with the repairs added to its log. */
+export async function repairFaults(request: RunRequest): Promise<RunRequest> {
+  const { flags, specs, search } = request
+  const { resumed } = flags
+  if (!resumed) return request
+  const { unrepaired } = resumed.summary
+  printRepairCommands(unrepaired, specs.faults)
+  const isAlive = listOwners(resumed).some((owner) => runNamed(owner).kind === 'alive')
+  if (isAlive || isOver(resumed, search.durationMs)) return request
+  const events: RunEvent[] = [...resumed.events]
+  for (const fault of unrepaired) {
+    const command = findRepairCommand(fault, specs.faults)
+    if (command === undefined || !(await runRepair(fault, command))) continue
+    const envelope = { v: EVENT_VERSION, seq: events.length, t: events.at(-1)?.t ?? 0 } as const
+    events.push({ ...envelope, type: 'incident', ...describeFault({ ...fault, isRepaired: true }) })
+  }
+  return { ...request, flags: { ...flags, resumed: { ...resumed, events } } }
+}
+
+async function runRepair({ node }: FaultState, command: string): Promise<boolean> {
+  try {
+    await runCommand(command)
+    noteLine(`ran the repair command for ${node}`)
+    return true
+  } catch (error) {
+    const mask = createMasker([process.env.PGPASSWORD ?? ''])
+    noteLine(mask(`could not repair ${node}: ${(error as Error).message}`))
+    return false
+  }
+}
+
+/** Drops the schemas that earlier processes of a resumed run left on the subject. */
+export async function removeLeftovers({ flags, specs }: RunRequest): Promise<void> {
+  const owners = flags.resumed ? listOwners(flags.resumed) : []
+  if (owners.length === 0 || !['pg', 'quack'].includes(endpointOf(specs.subject).kind)) return
+  try {
+    await removeLeftoversOf(owners, flags)
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    noteLine('could not remove what the killed run left; use npx --no-install goldeneye clean')
+  }
+}
+
+function listOwners({ events }: ResumedRun): readonly string[] {
+  return of(events, 'target-described').flatMap(({ owner }) => owner ?? [])
+}

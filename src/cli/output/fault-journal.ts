@@ -1,0 +1,96 @@
+import {
+  type FaultState,
+  findUndo,
+  type NodeAction,
+  type NodeControl,
+} from '../../model/node-control.js'
+import { wrap } from '../../model/wrap.js'
+import { createMasker } from '../../report/mask.js'
+import { formatRepair, formatUnrepaired, listUnrepaired } from '../../report/unrepaired.js'
+import { commandFor, type NodeCommands } from '../../targets/postgres-protocol/command-control.js'
+import type { SideEnvironment, TargetIncident } from '../sides/opened-side.js'
+import { noteLine } from './lines.js'
+
+/** Logs each fault before its command runs, and prints the repair commands for those that are left when the process ends. */
+export class FaultJournal {
+  private readonly states: FaultState[] = []
+  /** Faults whose repair command has succeeded. */
+  private readonly undone = new Set<FaultState>()
+
+  constructor(
+    commands: NodeCommands,
+    private readonly around: Pick<SideEnvironment, 'onIncident' | 'onOpened'>,
+  ) {
+    const print = () => printRepairCommands(listUnrepaired(this.states), commands)
+    // A second Ctrl-C exits without closing the targets.
+    process.once('exit', print)
+    around.onOpened(async () => {
+      process.off('exit', print)
+      print()
+    })
+  }
+
+  watch(control: NodeControl): NodeControl {
+    return wrap(control, {
+      act: (action, node) => this.act(control, action, node),
+      whyUnhealthy: async () => {
+        const reason = await control.whyUnhealthy()
+        if (reason === undefined) this.logRepaired()
+        return reason
+      },
+    })
+  }
+
+  private async act(control: NodeControl, action: NodeAction, node: string): Promise<void> {
+    if (findUndo(action)) this.log({ action, node, isRepaired: false })
+    try {
+      await control.act(action, node)
+    } catch (error) {
+      const detail = `${action}: ${(error as Error).message}`
+      this.around.onIncident({ kind: 'other', target: node, detail })
+      throw error
+    }
+    for (const fault of listUnrepaired(this.states))
+      if (fault.node === node && findUndo(fault.action) === action) this.undone.add(fault)
+  }
+
+  /** A healthy cluster proves that its nodes run, whoever started them. It does not prove that a firewall rule is gone. */
+  private logRepaired(): void {
+    for (const fault of listUnrepaired(this.states))
+      if (this.undone.has(fault) || findUndo(fault.action) === 'start')
+        this.log({ ...fault, isRepaired: true })
+  }
+
+  private log(fault: FaultState): void {
+    // If the log cannot be written, this throws and the fault is not injected.
+    this.around.onIncident(describeFault(fault))
+    this.states.push(fault)
+  }
+}
+
+export function describeFault(fault: FaultState): TargetIncident & { readonly fault: FaultState } {
+  const detail = `${fault.isRepaired ? 'repaired' : 'injecting'} fault: ${fault.action}`
+  return { kind: 'other', target: fault.node, detail, fault }
+}
+
+/** The command always comes from the config file. An event log only selects among its nodes and repair commands. */
+export function findRepairCommand(
+  { action, node }: FaultState,
+  commands: NodeCommands | undefined,
+): string | undefined {
+  const undo = findUndo(action)
+  const command = undo && commands?.[undo]
+  const address = new Map(Object.entries(commands?.nodes ?? {})).get(node)
+  return command && address && commandFor(command, node, address)
+}
+
+export function printRepairCommands(
+  faults: readonly FaultState[],
+  commands: NodeCommands | undefined,
+): void {
+  const mask = createMasker([process.env.PGPASSWORD ?? ''])
+  for (const fault of faults) {
+    const command = findRepairCommand(fault, commands) ?? formatRepair(fault)
+    noteLine(mask(`! ${formatUnrepaired(fault)}\n  to repair it: ${command}`))
+  }
+}
