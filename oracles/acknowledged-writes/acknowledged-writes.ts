@@ -65,7 +65,11 @@ function wrongOwnRows({ session, row = [], outcomes }: AskedStatement): Mismatch
   const said = last?.kind === 'rows' ? (last.rows[0] ?? []) : []
   if (describeRow(said) === describeRow(row)) return undefined
   const summary = `a session does not see what it has written: ${session}`
-  return wrong('stale-read', summary, { right: describeRow(row), found: describeRow(said) })
+  return wrong(
+    'stale-read',
+    { code: 'own-write-invisible', summary },
+    { right: describeRow(row), found: describeRow(said) },
+  )
 }
 
 function rulesOf(concurrent: Concurrent | undefined, { reads, followers }: Profile) {

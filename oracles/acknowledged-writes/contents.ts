@@ -47,7 +47,7 @@ export function wrongRow(
     if (found.has(key ?? '')) {
       const summary = `a write is there twice: one of ${own.by.session}, as ${session} reads it`
       const sides = { right: `${key} once`, found: `${key} more than once`, write: own.by }
-      return wrong('double-commit', summary, sides)
+      return wrong('double-commit', { code: 'duplicate-write', summary }, sides)
     }
     found.set(key ?? '', value)
   }
@@ -60,7 +60,11 @@ export function wrongRow(
 
 function strayRow(session: string, row: Row): Mismatch {
   const summary = `a row is there that nobody has written: ${row[0]}, as ${session} reads it`
-  return wrong('stray-commit', summary, { right: 'no such row', found: describeRow(row) })
+  return wrong(
+    'stray-commit',
+    { code: 'unwritten-value', summary },
+    { right: 'no such row', found: describeRow(row) },
+  )
 }
 
 interface FoundValue {
@@ -73,16 +77,21 @@ function wrongValue({ key, value, session }: FoundValue, { by, values }: RightRo
   const [right = null] = values
   // Updates add to a value, so it is too large after one that was done twice.
   const isTwice = value !== null && right !== null && Number(value) > Number(right)
-  const [kind, what] =
+  const [kind, code, what] =
     by.end === 'refused'
-      ? (['stray-commit', 'a write that was refused is there'] as const)
+      ? (['stray-commit', 'rejected-write-visible', 'a write that was refused is there'] as const)
       : isTwice
-        ? (['double-commit', 'a write is done twice'] as const)
-        : (['lost-commit', 'an acknowledged write is lost'] as const)
+        ? (['double-commit', 'duplicate-write', 'a write is done twice'] as const)
+        : (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
   const text = (one: string | null) => (one === null ? `no row ${key}` : `${key} | ${one}`)
-  return wrong(kind, `${what}: one of ${by.session}, as ${session} reads it`, {
-    right: values.map(text).join(' or '),
-    found: text(value),
-    write: by,
-  })
+  const summary = `${what}: one of ${by.session}, as ${session} reads it`
+  return wrong(
+    kind,
+    { code, summary },
+    {
+      right: values.map(text).join(' or '),
+      found: text(value),
+      write: by,
+    },
+  )
 }

@@ -54,17 +54,25 @@ function wrongOrderOf(counter: string, writes: readonly AnsweredWrite[]): Mismat
     const next = counts[at - 1]
     if (next?.number === one.number) {
       const summary = `two writes add to counter ${counter} and are given the same number: ${one.write.session} and ${next.write.session}`
-      return wrong('value', summary, {
-        right: 'each write sees those before it',
-        found: `${one.number} for both`,
-      })
+      return wrong(
+        'value',
+        { code: 'duplicate-counter-value', summary },
+        {
+          right: 'each write sees those before it',
+          found: `${one.number} for both`,
+        },
+      )
     }
     if (earliest && earliest.write.request.completedNs < one.write.request.invokedNs) {
       const summary = `a later write to counter ${counter} is given an earlier number: ${one.write.session} after ${earliest.write.session}`
-      return wrong('order', summary, {
-        right: `more than ${earliest.number}`,
-        found: String(one.number),
-      })
+      return wrong(
+        'order',
+        { code: 'real-time-order', summary },
+        {
+          right: `more than ${earliest.number}`,
+          found: String(one.number),
+        },
+      )
     }
     if (!earliest || one.write.request.completedNs < earliest.write.request.completedNs)
       earliest = one
@@ -90,14 +98,19 @@ function wrongTotalOf(
     if (!row) continue
     const total = Number(row[1])
     if (total >= done && total <= writes.length) continue
-    const [kind, what] =
+    const [kind, code, what] =
       total < done
-        ? (['lost-commit', 'an acknowledged write is lost'] as const)
-        : (['double-commit', 'a write is done twice'] as const)
-    return wrong(kind, `${what}: one to counter ${counter}, as ${session} reads it`, {
-      right: done === writes.length ? `${done}` : `${done} to ${writes.length}`,
-      found: String(total),
-    })
+        ? (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
+        : (['double-commit', 'duplicate-write', 'a write is done twice'] as const)
+    const summary = `${what}: one to counter ${counter}, as ${session} reads it`
+    return wrong(
+      kind,
+      { code, summary },
+      {
+        right: done === writes.length ? `${done}` : `${done} to ${writes.length}`,
+        found: String(total),
+      },
+    )
   }
   return undefined
 }

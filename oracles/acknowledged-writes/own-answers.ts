@@ -12,19 +12,31 @@ export function wrongAnswer(write: AnsweredWrite): Mismatch | undefined {
   const { session, expected, outcome, end } = write
   if (outcome?.kind === 'violation') {
     const { what } = outcome
-    return wrong('protocol', what, { right: 'a valid answer', found: what, write })
+    return wrong(
+      'protocol',
+      { code: 'invalid-write-response', facts: { detail: what }, summary: what },
+      { right: 'a valid answer', found: what, write },
+    )
   }
   if (end === 'unknown' || !outcome) return undefined
   const found = outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
   if (expected.kind === 'violates') {
     if (end === 'refused') return undefined
     const summary = `a write that violates a constraint is acknowledged: one of ${session}`
-    return wrong('outcome', summary, { right: 'an error of the class constraint', found, write })
+    return wrong(
+      'outcome',
+      { code: 'missing-error', summary },
+      { right: 'an error of the class constraint', found, write },
+    )
   }
   if (end === 'refused') {
     if (outcome.kind !== 'error' || outcome.errorClass !== 'constraint') return undefined
     const summary = `a write is refused for a constraint that it does not violate: one of ${session}`
-    return wrong('outcome', summary, { right: 'the write is done', found, write })
+    return wrong(
+      'outcome',
+      { code: 'unexpected-error', summary },
+      { right: 'the write is done', found, write },
+    )
   }
   // The rows of another write come with its count, which differs only by chance.
   return wrongRows(write) ?? wrongCount(write)
@@ -42,11 +54,15 @@ function wrongCount(write: AnsweredWrite): Mismatch | undefined {
   if (expected.kind !== 'changes' || told === undefined || told === expected.rows.length)
     return undefined
   const summary = `a write has not its own count: one of ${session}`
-  return wrong('affected-rows', summary, {
-    right: describeOutcome({ kind: 'done', affected: expected.rows.length }),
-    found: describeOutcome({ kind: 'done', affected: told }),
-    write,
-  })
+  return wrong(
+    'affected-rows',
+    { code: 'wrong-affected-rows', summary },
+    {
+      right: describeOutcome({ kind: 'done', affected: expected.rows.length }),
+      found: describeOutcome({ kind: 'done', affected: told }),
+      write,
+    },
+  )
 }
 
 function wrongRows(write: AnsweredWrite): Mismatch | undefined {
@@ -57,7 +73,8 @@ function wrongRows(write: AnsweredWrite): Mismatch | undefined {
   if (textOf(right) === textOf(said)) return undefined
   const summary = `RETURNING does not give the rows of its own write: one of ${session}`
   const found = outcome?.kind === 'done' ? 'no result set' : textOf(said) || 'no rows'
-  return wrong('value', summary, { right: textOf(right), found, write })
+  const code = outcome?.kind === 'done' ? 'missing-result-set' : 'wrong-value'
+  return wrong('value', { code, summary }, { right: textOf(right), found, write })
 }
 
 /** RETURNING has no order. */

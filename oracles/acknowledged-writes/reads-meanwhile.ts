@@ -110,8 +110,12 @@ function wrongSums(
   const summary = isOld
     ? `a read shows a state that is too old: the rows of ${writer}, read by ${read.session}`
     : `a read shows what was never there: the rows of ${writer}, read by ${read.session}`
-  return wrong(isOld ? 'stale-read' : 'state', summary, {
-    right: [...new Set(right)].join(' or '),
-    found: sumsText(sums),
-  })
+  return wrong(
+    isOld ? 'stale-read' : 'state',
+    { code: isOld ? 'stale-read' : 'unwritten-state', summary },
+    {
+      right: [...new Set(right)].join(' or '),
+      found: sumsText(sums),
+    },
+  )
 }

@@ -1,4 +1,9 @@
-import { type AnsweredWrite, type Mismatch, splitStatements } from '../../src/building-blocks.js'
+import {
+  type AnsweredWrite,
+  type Described,
+  type Mismatch,
+  splitStatements,
+} from '../../src/building-blocks.js'
 
 interface BothSides {
   readonly right: string
@@ -9,11 +14,11 @@ interface BothSides {
 /** A mismatch of a write. `right` says what had to be, `found` what the endpoint answered. */
 export function wrong(
   mismatch: Mismatch['mismatch'],
-  summary: string,
+  described: Described,
   { right, found, write }: BothSides,
 ): Mismatch {
   const reference = write ? `${right}\n${write.session} sent ${sentText(write)}` : right
-  const about = { mismatch, stepIndex: undefined, summary }
+  const about = { mismatch, stepIndex: undefined, ...described }
   return { kind: 'mismatch', ...about, reference, subject: found, ignored: [] }
 }
 

@@ -10,6 +10,8 @@ function hollowCommits({ hollow }: CommitProtocolTrace): readonly Mismatch[] {
   return hollow.map(({ stepIndex, because, tag }) => ({
     kind: 'mismatch',
     mismatch: 'tag',
+    code: 'failed-commit-acknowledged',
+    facts: { postgresRule: 'command-tag' },
     stepIndex,
     summary:
       'the COMMIT of a transaction that had failed is answered as a commit: the client believes that it has committed',
@@ -34,6 +36,7 @@ function probes(
     {
       kind: 'mismatch',
       mismatch: 'status',
+      code: 'wrong-status',
       stepIndex: first.stepIndex,
       summary: `the probe of a missing table ${isDue ? 'fails its' : 'leaves its'} transaction${isDue ? '' : ' alive'}: ${contract}`,
       reference: isDue ? 'the transaction is still open' : 'the transaction has failed',
@@ -50,6 +53,7 @@ function copies({ copies: refused }: CommitProtocolTrace): readonly Mismatch[] {
     {
       kind: 'mismatch',
       mismatch: 'outcome',
+      code: 'copy-rejected',
       stepIndex: first.stepIndex,
       summary:
         'the endpoint refuses COPY: a DuckLake client reads every metadata table by COPY ... TO STDOUT and cannot attach, ' +

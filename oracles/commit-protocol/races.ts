@@ -30,6 +30,7 @@ function severalWinners(group: readonly CommitAttempt[]): readonly Mismatch[] {
     {
       kind: 'mismatch',
       mismatch: 'outcome',
+      code: 'duplicate-snapshot',
       stepIndex: Math.max(first.end.stepIndex, second.end.stepIndex),
       summary:
         `two commits of snapshot ${first.id} were acknowledged: both DuckLake clients believe that they have committed, ` +
@@ -56,6 +57,7 @@ function noWinner(group: readonly CommitAttempt[]): readonly Mismatch[] {
     {
       kind: 'mismatch',
       mismatch: 'outcome',
+      code: 'race-without-winner',
       stepIndex: last.end.stepIndex,
       summary:
         `nobody has won snapshot ${last.id}: every DuckLake client tries again, at most ten times, ` +
@@ -125,11 +127,26 @@ function errorOf({ id, beganAt, end }: RefusedAttempt): readonly Mismatch[] {
     const summary =
       `the error of the lost race for snapshot ${id} has none of the words for which a DuckLake client retries: ` +
       'it does not retry, its user gets the error and the commit is lost'
-    return [{ ...common, summary, reference: `a text with ${RETRY_WORDS.join(', ')}` }]
+    return [
+      {
+        ...common,
+        code: 'race-error-not-retryable',
+        summary,
+        reference: `a text with ${RETRY_WORDS.join(', ')}`,
+      },
+    ]
   }
   if (end.failure.sqlstate === undefined || isRaceState(end)) return []
   const summary =
     `the lost race for snapshot ${id} has SQLSTATE ${end.failure.sqlstate}: a DuckLake client retries by the text alone, ` +
     'while drivers, proxies and other clients, which go by SQLSTATE, give up'
-  return [{ ...common, summary, reference: `SQLSTATE ${[...RACE_SQLSTATES].join(' or ')}` }]
+  return [
+    {
+      ...common,
+      code: 'race-sqlstate',
+      facts: { actual: end.failure.sqlstate },
+      summary,
+      reference: `SQLSTATE ${[...RACE_SQLSTATES].join(' or ')}`,
+    },
+  ]
 }

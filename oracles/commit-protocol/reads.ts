@@ -1,4 +1,4 @@
-import type { Mismatch, Profile } from '../../src/building-blocks.js'
+import type { Described, Mismatch, Profile } from '../../src/building-blocks.js'
 import type { CommitAttempt, CommitProtocolTrace, LatestRead } from './attempts.js'
 
 export function readsOf(protocol: CommitProtocolTrace, profile: Profile): readonly Mismatch[] {
@@ -29,7 +29,12 @@ function notOneRow(read: LatestRead): Mismatch | undefined {
     read.rowCount === 0
       ? 'there is no newest snapshot: a DuckLake client cannot begin a transaction, "no snapshot found"'
       : `there are ${read.rowCount} newest snapshots: a DuckLake client stops with "Corrupt DuckLake - multiple snapshots"`
-  return mismatch(read, 'row-count', { summary, due: '1 row', got: `${read.rowCount} rows` })
+  return mismatch(read, 'row-count', {
+    code: 'wrong-row-count',
+    summary,
+    due: '1 row',
+    got: `${read.rowCount} rows`,
+  })
 }
 
 /** Within one transaction the newest snapshot must not change, until the transaction itself creates one. */
@@ -41,7 +46,12 @@ function moved(read: LatestRead, before: readonly LatestRead[]): Mismatch | unde
   const summary =
     'the newest snapshot changes inside of a transaction that only reads: a DuckLake client reads its catalog at one ' +
     'snapshot and its files at another, and commits on top of what it has not seen'
-  return mismatch(read, 'value', { summary, due: String(due), got: String(got) })
+  return mismatch(read, 'value', {
+    code: 'non-repeatable-read',
+    summary,
+    due: String(due),
+    got: String(got),
+  })
 }
 
 /** A session must not see an older snapshot than it has seen before. */
@@ -52,7 +62,12 @@ function wentBack(read: LatestRead, before: readonly LatestRead[]): Mismatch | u
   const summary =
     'an older snapshot comes after a newer one in the same session: what a DuckLake client has seen is gone for its next ' +
     'transaction, and its next commit takes an id that is taken'
-  return mismatch(read, 'value', { summary, due: `${newest} or newer`, got: String(read.id) })
+  return mismatch(read, 'value', {
+    code: 'non-monotonic-read',
+    summary,
+    due: `${newest} or newer`,
+    got: String(read.id),
+  })
 }
 
 /** Nobody may see a snapshot that exists only in another transaction that has not committed. */
@@ -66,7 +81,12 @@ function uncommitted(read: LatestRead, attempts: readonly CommitAttempt[]): Mism
   )
   if (begun.length === 0 || isCommitted) return undefined
   const summary = `snapshot ${read.id} is read that nobody has committed: a DuckLake client builds on tables and files which may never be`
-  return mismatch(read, 'value', { summary, due: 'a committed snapshot', got: String(read.id) })
+  return mismatch(read, 'value', {
+    code: 'uncommitted-read',
+    summary,
+    due: 'a committed snapshot',
+    got: String(read.id),
+  })
 }
 
 /** With linearizable reads, a transaction must see every commit that was acknowledged before it began. */
@@ -80,7 +100,12 @@ function missed(read: LatestRead, attempts: readonly CommitAttempt[]): Mismatch 
   const summary =
     `snapshot ${newest} was acknowledged and is not there: its DuckLake client believes that it has committed, ` +
     'and the next one takes the same id'
-  return mismatch(read, 'value', { summary, due: `${newest} or newer`, got: String(read.id) })
+  return mismatch(read, 'value', {
+    code: 'stale-read',
+    summary,
+    due: `${newest} or newer`,
+    got: String(read.id),
+  })
 }
 
 function greatest(ids: readonly (bigint | undefined)[]): bigint | undefined {
@@ -93,11 +118,12 @@ function greatest(ids: readonly (bigint | undefined)[]): bigint | undefined {
 function mismatch(
   { stepIndex }: LatestRead,
   kind: Mismatch['mismatch'],
-  { summary, due, got }: { readonly summary: string; readonly due: string; readonly got: string },
+  { code, summary, due, got }: Described & { readonly due: string; readonly got: string },
 ): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: kind,
+    code,
     stepIndex,
     summary,
     reference: `newest snapshot: ${due}`,

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { TargetFacts } from '../model/target.js'
 import { VALUE_FORMATS } from '../model/value-format.js'
 import { caseChecked, checksStarted, subjectDied } from './checks/check-events.js'
+import { anomalyFields } from './mismatch-facts.js'
 
 /** The major version of the event log. A reader upgrades older events one version at a time, and rejects newer ones. */
 export const EVENT_VERSION = 1
@@ -25,6 +26,7 @@ export const factsSchema = z.object({
 export const mismatchSchema = z.object({
   kind: z.literal('mismatch'),
   mismatch: z.string(),
+  ...anomalyFields,
   stepIndex: count.optional(),
   summary: z.string(),
   reference: z.string(),
