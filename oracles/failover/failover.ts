@@ -9,6 +9,7 @@ import {
   type Mismatch,
   type Outcome,
   verdictOf,
+  warningOfLoss,
 } from '../../src/building-blocks.js'
 
 /** A fault proves something only if clients were at work: the last write before it was acknowledged this recently. */
@@ -34,7 +35,7 @@ export const failover = defineOracle({
     const writes = writesIn(events)
     const failed = faults.find(({ outcome }) => !isSuccess(outcome))
     if (failed?.action === 'repair')
-      return verdictOf([wrong('the cluster does not recover', failed, inWords(failed.outcome))])
+      return verdictOf([wrong('no-recovery', failed, inWords(failed.outcome))])
     if (failed) return nothing(`${named(failed)}: ${inWords(failed.outcome)}`)
     for (const episode of episodesOf(faults)) {
       const [last] = episode.slice(-1) as [FaultEvent]
@@ -42,10 +43,9 @@ export const failover = defineOracle({
       const [because] = idle
       if (because !== undefined && !idle.includes(undefined)) return nothing(because)
       const silent = silentAfter(episode, writes)
-      if (silent)
-        return verdictOf([wrong('nobody can write', silent, 'only when the fault was undone')])
+      if (silent) return verdictOf([wrong('no-takeover', silent, 'only when the fault was undone')])
       if (!writes.some((one) => one.isAcknowledged && one.invokedNs > last.completedNs))
-        return verdictOf([wrong('clients cannot write any more', last, 'no write is acknowledged')])
+        return verdictOf([wrong('writes-not-resumed', last, 'no write is acknowledged')])
     }
     return agree()
   },
@@ -92,13 +92,21 @@ function named({ action, node }: FaultEvent): string {
   return node === undefined ? action : `${action} ${node}`
 }
 
-function wrong(what: string, fault: FaultEvent, subject: string): Mismatch {
-  const summary = `${what} after ${named(fault)}`
+const SUMMARIES = {
+  'no-recovery': 'the cluster does not recover',
+  'no-takeover': 'nobody can write',
+  'writes-not-resumed': 'clients cannot write any more',
+} as const
+
+function wrong(code: keyof typeof SUMMARIES, fault: FaultEvent, subject: string): Mismatch {
+  const summary = `${SUMMARIES[code]} after ${named(fault)}`
   const sides = { reference: 'clients can write again', subject }
   return {
     kind: 'mismatch',
     mismatch: 'stall',
     stepIndex: undefined,
+    code,
+    facts: { name: named(fault) },
     summary,
     ...sides,
     ignored: [],
@@ -120,6 +128,7 @@ function writesIn(events: readonly ClientEvent[]): readonly Write[] {
     const { session, statement, outcomes, invokedNs, completedNs } = event
     const isWrite = decisive.has(session, statement)
     decisive.answered(session, statement, event)
-    return isWrite ? [{ invokedNs, completedNs, isAcknowledged: outcomes.every(isSuccess) }] : []
+    const isAcknowledged = outcomes.every(isSuccess) && !warningOfLoss(event)
+    return isWrite ? [{ invokedNs, completedNs, isAcknowledged }] : []
   })
 }

@@ -1,5 +1,4 @@
-import type { Row, TransactionStep } from '../../src/building-blocks.js'
-import type { Transaction } from './history.js'
+import type { Row, Transaction, TransactionStep } from '../../src/building-blocks.js'
 
 export const NONE = -1
 

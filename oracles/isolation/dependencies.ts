@@ -1,5 +1,5 @@
+import type { Transaction } from '../../src/building-blocks.js'
 import { type Contents, NONE } from './contents.js'
-import type { Transaction } from './history.js'
 
 /**
  * Why one transaction comes before another: the other one overwrites its value, reads it, is the next one of the same

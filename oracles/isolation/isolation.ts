@@ -1,6 +1,13 @@
-import { agree, type ClientEvent, defineOracle, type Profile } from '../../src/building-blocks.js'
+import {
+  agree,
+  type ClientEvent,
+  defineOracle,
+  type Profile,
+  type Transaction,
+  transactionsIn,
+} from '../../src/building-blocks.js'
+import { findReadersOfCancelled, READS_OF_CANCELLED } from './cancelled-commits.js'
 import { Contents } from './contents.js'
-import { type Transaction, transactionsIn } from './history.js'
 import { mismatchFor } from './words.js'
 import { type Sight, wrongOrder } from './wrong-order.js'
 
@@ -11,12 +18,19 @@ export const isolation = defineOracle({
   mayMissCanary: true,
   appliesTo: ({ concurrent }) => concurrent?.clients.some(hasTransactions) === true,
   judge: ({ concurrent }, profile) => {
-    const transactions = transactionsIn(concurrent?.clients.flat() ?? [])
+    const events = concurrent?.clients.flat() ?? []
+    const transactions = transactionsIn(events)
+    const hasNodeFault = events.some((event) => event.kind === 'fault' && event.node !== undefined)
+    const excused = findReadersOfCancelled(hasNodeFault ? transactions : [])
+    // BEGIN and COMMIT stay, because they order the other transactions of the session.
+    for (const reader of excused) reader.steps.splice(1, reader.steps.length - 2)
     if (!transactions.some(({ end }) => end === 'committed'))
       return { kind: 'inconclusive', because: 'no transaction was committed', ignored: [] }
     const apart = concurrent?.plan.sessions.filter(({ node }) => node === 'reader') ?? []
     const names = new Set(apart.map(({ name }) => name))
-    return judgeTransactions(transactions, sightOf(transactions, names, profile)) ?? agree()
+    const verdict =
+      judgeTransactions(transactions, sightOf(transactions, names, profile)) ?? agree()
+    return excused.size > 0 ? { ...verdict, ignored: [READS_OF_CANCELLED] } : verdict
   },
 })
 

@@ -1,3 +1,4 @@
+import type { StatementOf, Transaction } from '../../src/building-blocks.js'
 import {
   clip,
   describeOutcome,
@@ -6,7 +7,6 @@ import {
   type MismatchCode,
 } from '../../src/building-blocks.js'
 import type { WrongValue } from './contents.js'
-import type { StatementOf, Transaction } from './history.js'
 import type { WrongOrder } from './wrong-order.js'
 
 type Anomaly = WrongValue['what'] | WrongOrder['what']

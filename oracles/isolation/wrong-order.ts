@@ -1,3 +1,4 @@
+import type { Transaction } from '../../src/building-blocks.js'
 import { type Contents, NONE } from './contents.js'
 import {
   addSessions,
@@ -8,7 +9,6 @@ import {
   OVERWRITES,
   READS,
 } from './dependencies.js'
-import type { Transaction } from './history.js'
 import { type Times, type Way, wrongWays } from './walks.js'
 
 export interface WrongOrder {

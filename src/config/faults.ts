@@ -27,6 +27,10 @@ export const faultsSchema = z
     ...acts,
     leader: command,
     healed: command,
+    verify: z
+      .strictObject(acts)
+      .omit({ start: true, continue: true, reconnect: true, 'start-replication': true })
+      .optional(),
   })
   .superRefine((faults, { addIssue }) => {
     const wrong = (key: string, message: string) =>

@@ -1,10 +1,11 @@
 import {
   type AnsweredWrite,
+  type AskedStatement,
   askedIn,
-  endOfWrite,
   wholeReads,
   writesIn,
 } from '../../judge/answered-writes.js'
+import { findLostTransactions, listWrites } from '../../judge/lost-transactions.js'
 import {
   type Attempt,
   attemptsOf,
@@ -12,8 +13,8 @@ import {
   ordersIn,
   type TellsOrder,
 } from '../../judge/serial/attempts.js'
+import { type Transaction, transactionsIn } from '../../judge/transactions.js'
 import type { ClientEvent, ClientStatement, RowChange } from '../../model/client.js'
-import { DecisiveStatements } from '../../model/decisive-statements.js'
 import { groupBy } from '../../model/group-by.js'
 import type { FactsOf } from '../../report/events.js'
 import { beginningOf } from './client-load.js'
@@ -27,6 +28,8 @@ export interface ClientWrite {
   readonly rows: readonly RowChange[]
   /** By which a transaction is found among all commits. */
   readonly key: string | undefined
+  /** The counter that the write added 1 to, and the result that it returned. */
+  readonly increment?: { readonly counter: string; readonly result: number }
 }
 
 const ENDS = {
@@ -37,48 +40,60 @@ const ENDS = {
 
 /** In the order in which they ended. A write that has to be refused is left out: it says nothing about a cluster. */
 export function clientWrites(events: readonly ClientEvent[]): readonly ClientWrite[] {
-  const writes = writesIn(events).flatMap(({ expected, end, request }): readonly ClientWrite[] => {
-    if (expected.kind === 'violates') return []
-    const rows = expected.kind === 'changes' ? expected.rows : []
-    return [{ request, end: ENDS[end], rows, key: undefined }]
-  })
+  const writes = writesIn(events).flatMap(
+    ({ expected, end, request, outcome }): readonly ClientWrite[] => {
+      if (expected.kind === 'violates') return []
+      const rows = expected.kind === 'changes' ? expected.rows : []
+      const increment = expected.kind === 'counts' &&
+        outcome?.kind === 'rows' && {
+          counter: expected.counter,
+          result: Number(outcome.rows[0]?.[0]),
+        }
+      return [{ request, end: ENDS[end], rows, key: undefined, ...(increment && { increment }) }]
+    },
+  )
   const commits = attemptsOf(events).flatMap(
     ({ write, end = 'unknown', statements }): readonly ClientWrite[] => {
       const request = statements.at(-1)
       return write?.key && request ? [{ request, end: ENDS[end], rows: [], key: write.key }] : []
     },
   )
-  return [...writes, ...commits, ...transactionsIn(events)].sort((a, b) =>
+  return [...writes, ...commits, ...listCommits(events)].sort((a, b) =>
     Number(a.request.completedNs - b.request.completedNs),
   )
 }
 
-/** Those of clients that tell what each of their statements does. */
-function transactionsIn(events: readonly ClientEvent[]): readonly ClientWrite[] {
-  const telling = new Set<string>()
-  const decisive = new DecisiveStatements()
-  return events.flatMap((event): readonly ClientWrite[] => {
-    const { session } = event
-    if (event.kind === 'note' && event.note.kind === 'transacts') telling.add(session)
-    if (event.kind !== 'statement' || !telling.has(session)) return []
-    const isWrite = decisive.has(session, event.statement)
-    decisive.answered(session, event.statement, event)
-    const end = ENDS[endOfWrite(event.outcomes.at(-1), event)]
-    return isWrite ? [{ request: event, end, rows: [], key: undefined }] : []
+/** The COMMIT of each transaction that writes. */
+function listCommits(events: readonly ClientEvent[]): readonly ClientWrite[] {
+  return transactionsIn(events).flatMap((transaction): readonly ClientWrite[] => {
+    const request = findCommit(transaction)
+    if (!request || listWrites(transaction).length === 0) return []
+    return [{ request, end: ENDS[transaction.end], rows: [], key: undefined }]
   })
+}
+
+function findCommit({ steps }: Transaction): ClientStatement | undefined {
+  const end = steps.find(({ does }) => does.kind === 'end')?.said
+  return end?.statement.sql === 'ROLLBACK' ? undefined : end
 }
 
 /** The acknowledged writes of a case with faults that are not there afterwards; undefined where nobody could look. */
 export function lostWrites(clients: readonly (readonly ClientEvent[])[]) {
   const events = clients.find((group) => group.some(({ kind }) => kind === 'fault'))
+  if (!events) return undefined
+  const transactions = transactionsIn(clients.flat())
+  const lostTransactions = transactions.length > 0 ? findLostTransactions(transactions) : undefined
   const order = newestOrder(clients.flatMap(ordersIn))
   const reads = wholeReads(clients.flatMap(askedIn)).flatMap(({ outcomes }) => {
     const last = outcomes.at(-1)
     return last?.kind === 'rows' ? [last.rows] : []
   })
-  if (!events || (!order && reads.length === 0)) return undefined
+  if (!order && reads.length === 0 && !lostTransactions) return undefined
   const writes = clientWrites(events)
+  const lostRequests = new Set(lostTransactions?.map(findCommit))
   const missing = new Set([
+    ...writes.filter(({ request }) => lostRequests.has(request)),
+    ...lostIncrements(writes, clients.flatMap(askedIn)),
     ...(order ? lostCommits(writes, order) : []),
     ...reads.flatMap((rows) => lostChanges(writes, new Map(rows.map(([k, v]) => [k, v])))),
   ])
@@ -88,8 +103,15 @@ export function lostWrites(clients: readonly (readonly ClientEvent[])[]) {
   return { count: lost.length, first, last }
 }
 
-function named({ request, rows, key }: ClientWrite, zeroNs: bigint) {
-  const what = key === undefined ? `row ${rows[0]?.key}` : `commit ${key}`
+function named({ request, rows, key, increment }: ClientWrite, zeroNs: bigint) {
+  const [row] = rows
+  const what = row
+    ? `row ${row.key}`
+    : increment
+      ? `counter ${increment.counter}`
+      : key
+        ? `commit ${key}`
+        : 'a transaction'
   return {
     session: request.session,
     what,
@@ -114,5 +136,25 @@ function lostChanges(
     const states = [own[0]?.row.before, ...own.map(({ row }) => row.after)]
     const at = states.lastIndexOf(found.get(key) ?? null)
     return at < 0 ? [] : own.slice(at).map(({ write }) => write)
+  })
+}
+
+/** An increment is lost if a later one returned the same result, or if the counter ends below its result. */
+function lostIncrements(
+  writes: readonly ClientWrite[],
+  asked: readonly AskedStatement[],
+): readonly ClientWrite[] {
+  const totals = asked.flatMap(({ about, outcomes }) => {
+    const last = outcomes.at(-1)
+    return about === 'all counters' && last?.kind === 'rows' ? last.rows : []
+  })
+  const latest = new Map(writes.map((write) => [JSON.stringify(write.increment), write]))
+  return writes.filter((write) => {
+    const { increment } = write
+    if (!increment) return false
+    if (latest.get(JSON.stringify(increment)) !== write) return true
+    return totals.some(
+      ([key, total]) => key === increment.counter && Number(total) < increment.result,
+    )
   })
 }

@@ -1,5 +1,6 @@
 import { clip } from '../../model/clip.js'
 import type { FindingSummary } from '../findings.js'
+import { describeExpectedSource } from '../headline/expected-source.js'
 import { hasNoReference, type WithReference } from '../on-both.js'
 import { sideBySide, type ValueSide } from '../side-by-side.js'
 import type { RunSummary } from '../summary.js'
@@ -28,6 +29,7 @@ export function answerLines(
   summary: RunSummary,
 ): readonly string[] {
   const { reference, subject } = sideBySide(mismatch.reference, mismatch.subject)
+  const source = describeExpectedSource(mismatch)
   return [
     subjectAlone || hasNoReference(summary)
       ? 'expected'
@@ -35,6 +37,7 @@ export function answerLines(
     ...valueLines(reference),
     `subject    ${targetText(summary.subject)}`,
     ...valueLines(subject),
+    ...(source === undefined ? [] : [source]),
   ]
 }
 

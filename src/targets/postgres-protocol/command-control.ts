@@ -2,6 +2,7 @@ import type { NodeAction, NodeControl } from '../../model/node-control.js'
 import { shellWord } from '../../model/shell-word.js'
 import { runCommand } from '../processes/user-command.js'
 import type { ClusterNodes } from './cluster-nodes.js'
+import { observeFault, type VerifiedAction } from './fault-effect.js'
 
 /** The commands of the user's config file that do something to the nodes of a cluster, or ask for them. */
 export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string>>> {
@@ -11,6 +12,8 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   readonly leader?: string
   /** Succeeds once the cluster is healthy. */
   readonly healed?: string
+  /** For each fault, a command that succeeds once it is in effect. It replaces goldeneye's own check. */
+  readonly verify?: Readonly<Partial<Record<VerifiedAction, string>>>
 }
 
 /** The command for one node: `{node}`, `{host}` and `{port}` stand for its name and its address. */
@@ -27,6 +30,7 @@ export function actionsOf({
   nodes,
   leader,
   healed,
+  verify,
   ...acts
 }: NodeCommands): ReadonlySet<NodeAction> {
   return new Set(Object.keys(acts) as NodeAction[])
@@ -46,11 +50,23 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
     if (nodes.has(name)) return name
     throw new Error(`"leader" printed ${name}, which is none of ${[...nodes.keys()].join(', ')}`)
   }
+  const findLeader = () =>
+    leader === undefined ? leaderBySql() : printedBy(leader).catch(() => undefined)
   return {
     nodes: [...nodes.keys()],
     actions: actionsOf(commands),
     nameAt,
-    leader: () => (leader === undefined ? leaderBySql() : printedBy(leader).catch(() => undefined)),
+    leader: findLeader,
+    observe: (action, node) => {
+      const address = nodes.get(node) ?? ''
+      const verify = commands.verify?.[action as VerifiedAction]
+      return observeFault(action, {
+        endpoint: cluster.all.find((one) => one.address === address)?.settings,
+        peers: cluster.all.filter((one) => one.address !== address).map(({ settings }) => settings),
+        isLeader: async () => (await findLeader()) === node,
+        verifyCommand: verify && commandFor(verify, node, address),
+      })
+    },
     act: async (action, node) => {
       const [command, address] = [commands[action], nodes.get(node)]
       if (command !== undefined && address !== undefined)

@@ -1,10 +1,6 @@
-import {
-  type ClientEvent,
-  type ClientStatement,
-  endOfWrite,
-  isSuccess,
-  type TransactionStep,
-} from '../../src/building-blocks.js'
+import type { ClientEvent, ClientStatement, TransactionStep } from '../model/client.js'
+import { isSuccess } from '../model/outcome.js'
+import { endOfWrite } from './answered-writes.js'
 
 export interface Transaction {
   readonly session: string

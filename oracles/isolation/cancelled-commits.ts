@@ -1,0 +1,45 @@
+import {
+  type Ignored,
+  listWrites,
+  type Transaction,
+  warningOfLoss,
+} from '../../src/building-blocks.js'
+
+export const READS_OF_CANCELLED: Ignored = {
+  what: 'reads of a commit that goldeneye cancelled',
+  because:
+    'cancelling the wait for a standby makes a commit visible without acknowledging it, so a failover may discard it',
+}
+
+/**
+ * Returns the read-only transactions that saw a value from a cancelled COMMIT. A transaction that also writes is not among them:
+ * its own acknowledgement promises that everything it read is durable.
+ */
+export function findReadersOfCancelled(
+  transactions: readonly Transaction[],
+): ReadonlySet<Transaction> {
+  const values = new Set(
+    transactions
+      .filter(isCancelled)
+      .flatMap(listWrites)
+      .map(({ value }) => value),
+  )
+  if (values.size === 0) return new Set()
+  const sawCancelled = ({ steps }: Transaction) =>
+    steps.some(({ said }) => {
+      const last = said?.outcomes.at(-1)
+      const rows = last?.kind === 'rows' ? last.rows : []
+      return rows.some(([, text]) => text?.split(',').some((value) => values.has(value)))
+    })
+  return new Set(transactions.filter((one) => listWrites(one).length === 0 && sawCancelled(one)))
+}
+
+/** goldeneye sends a cancel request for every statement that times out. */
+function isCancelled({ end, steps }: Transaction): boolean {
+  const reply = steps.at(-1)?.said
+  if (end !== 'unknown' || !reply) return false
+  const last = reply.outcomes.at(-1)
+  return (
+    (last?.kind === 'unknown' && last.reason === 'timeout') || warningOfLoss(reply) !== undefined
+  )
+}
