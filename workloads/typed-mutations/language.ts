@@ -6,7 +6,7 @@ import {
 } from '../../src/building-blocks.js'
 
 /** DuckDB's own SQL, or the part of it that PostgreSQL understands with the same meaning. */
-export interface Language {
+interface Dialect {
   readonly isShared: boolean
   readonly types: readonly ScalarType[]
   /** One of them, by the name that DuckDB prints. */
@@ -23,13 +23,27 @@ export interface Language {
   readonly byAll: (columns: number) => string
 }
 
+/** The SQL that a plan may use on this subject. */
+export interface Language extends Dialect {
+  readonly hasReturning: boolean
+  /**
+   * Whether tables declare keys and CHECK constraints. A working ON CONFLICT proves that the subject
+   * has keys. An accepted PRIMARY KEY does not: servers in front of a lake may ignore it.
+   */
+  readonly hasKeys: boolean
+}
+
 export function languageFor({ supports }: WorkloadContext): Language {
-  return supports('duckdb-types') ? DUCKDB : SHARED
+  return {
+    ...(supports('duckdb-types') ? DUCKDB : SHARED),
+    hasReturning: supports('returning'),
+    hasKeys: supports('on-conflict'),
+  }
 }
 
 const same = (text: string) => text
 
-const DUCKDB: Language = {
+const DUCKDB: Dialect = {
   isShared: false,
   types: COLUMN_TYPES,
   typeNamed: columnType,
@@ -77,7 +91,7 @@ const inBoth = (type: string) => NAMES_OF_BOTH[type] ?? type
 /** PostgreSQL 15 has no min() and max() of these. */
 const WITHOUT_EXTREMES = new Set(['BOOLEAN', 'BLOB', 'UUID'])
 
-const SHARED: Language = {
+const SHARED: Dialect = {
   isShared: true,
   types: SHARED_TYPES,
   typeNamed: (name) => SHARED_TYPES.find((type) => type.name === name) ?? columnType(name),

@@ -126,9 +126,14 @@ const OBJECT_FEATURES: readonly string[] = Object.keys(SCRIPTS)
 /** Before version 18, PostgreSQL has no virtual columns. */
 const ONLY_DUCKDB = new Set(['macro', 'generated-column'])
 
-function scriptsFor(world: MutationPlanState): readonly string[] {
-  if (!world.language.isShared) return OBJECT_FEATURES
-  return OBJECT_FEATURES.filter((feature) => !ONLY_DUCKDB.has(feature))
+const WITH_CONSTRAINTS = new Set(['unique-index', 'foreign-key', 'generated-column'])
+
+function scriptsFor({ language }: MutationPlanState): readonly string[] {
+  return OBJECT_FEATURES.filter(
+    (feature) =>
+      !(language.isShared && ONLY_DUCKDB.has(feature)) &&
+      (language.hasKeys || !WITH_CONSTRAINTS.has(feature)),
+  )
 }
 
 /** Creates an object of any kind, uses, changes and drops it. Later statements may read in another session. */

@@ -19,6 +19,7 @@ interface Form {
   readonly sql: (pair: Pair) => string
   readonly canReturn?: 'in-both' | 'in-duckdb'
   readonly isOnlyDuckDB?: boolean
+  readonly needsKey?: boolean
 }
 
 const value = (dice: Dice) => 1 + dice.below(12)
@@ -39,12 +40,14 @@ const FORMS: readonly Form[] = [
   },
   {
     name: 'insert-or-ignore',
+    needsKey: true,
     sql: ({ to, dice, fresh }) =>
       `INSERT OR IGNORE INTO ${to} (k, v) VALUES (${value(dice)}, 'ignored'), (${100 * fresh()}, 'new')`,
     isOnlyDuckDB: true,
   },
   {
     name: 'insert-or-replace',
+    needsKey: true,
     sql: ({ to, dice }) =>
       `INSERT OR REPLACE INTO ${to} (k, v, q) VALUES (${value(dice)}, 'replaced', ${value(dice)})`,
     isOnlyDuckDB: true,
@@ -57,6 +60,7 @@ const FORMS: readonly Form[] = [
   },
   {
     name: 'upsert-select',
+    needsKey: true,
     sql: ({ to, from, dice }) =>
       `INSERT INTO ${to} (k, v, q) SELECT k, v, q FROM ${from} ON CONFLICT (k) DO UPDATE SET q = excluded.q + ${to}.q WHERE ${to}.q < ${value(dice)}`,
     canReturn: 'in-both',
@@ -98,7 +102,14 @@ const FORMS: readonly Form[] = [
 
 /** MERGE has more branches than any other has forms. */
 const CHOICES: readonly Form[] = [...FORMS, ...FORMS.filter(({ name }) => name === 'merge')]
-const SHARED_CHOICES = CHOICES.filter(({ isOnlyDuckDB }) => isOnlyDuckDB !== true)
+
+function listForms({ isShared, hasKeys }: Language): readonly Form[] {
+  return CHOICES.filter((form) => !(isShared && form.isOnlyDuckDB) && (hasKeys || !form.needsKey))
+}
+
+function defineColumns({ hasKeys }: Language, quantity: number): string {
+  return `(k INTEGER${hasKeys ? ' PRIMARY KEY' : ''}, v VARCHAR DEFAULT 'none', q INTEGER DEFAULT ${quantity})`
+}
 
 const MATCHED = [
   'WHEN MATCHED AND s.q > 5 THEN DELETE',
@@ -149,7 +160,7 @@ export function changeByForms(world: MutationPlanState, dice: Dice): void {
   const isTransaction = dice.chance(1, 4)
   if (isTransaction) beginTransaction(world, session)
   for (let left = FORMS_MIN + dice.below(FORMS_SPREAD); left > 0; left -= 1) {
-    const form = dice.pick(language.isShared ? SHARED_CHOICES : CHOICES)
+    const form = dice.pick(listForms(language))
     reach(world, form.name)
     const sql = form.sql({ to, from, dice, fresh: () => freshNumber(world), language })
     const isReturning = canReturn(form, language) && dice.chance(1, 3) && !RETURNS_GARBAGE.test(sql)
@@ -165,8 +176,8 @@ export function changeByForms(world: MutationPlanState, dice: Dice): void {
   read(world, session, to)
 }
 
-function canReturn({ canReturn: where }: Form, { isShared }: Language): boolean {
-  return where === 'in-both' || (where === 'in-duckdb' && !isShared)
+function canReturn({ canReturn: where }: Form, { isShared, hasReturning }: Language): boolean {
+  return hasReturning && (where === 'in-both' || (where === 'in-duckdb' && !isShared))
 }
 
 /** PostgreSQL does not guess which table's column is meant. */
@@ -179,7 +190,7 @@ function fill(
   session: string,
   { to, from, dice }: Pick<Pair, 'to' | 'from' | 'dice'>,
 ): void {
-  const columns = "(k INTEGER PRIMARY KEY, v VARCHAR DEFAULT 'none', q INTEGER DEFAULT 7)"
+  const columns = defineColumns(world.language, 7)
   const some = (first: number) =>
     Array.from({ length: ROWS }, (_, at) => `(${first + at}, 'v${at}', ${value(dice)})`).join(', ')
   const isLarge = dice.chance(1, 6)
@@ -194,7 +205,9 @@ function fill(
 }
 
 function read(world: MutationPlanState, session: string, table: string): void {
-  const shown = `SELECT k, v, q FROM ${table} ORDER BY k DESC LIMIT 40`
+  // Without a key, k may have duplicates and does not determine the order.
+  const order = world.language.hasKeys ? 'k DESC' : 'k DESC, v, q'
+  const shown = `SELECT k, v, q FROM ${table} ORDER BY ${order} LIMIT 40`
   say(world, session, statement(shown, { compare: ORDERED }))
   say(world, session, `SELECT count(*), sum(k), sum(q), count(DISTINCT v) FROM ${table}`)
 }
@@ -211,7 +224,7 @@ export function changeInCommonWays(world: MutationPlanState, dice: Dice): void {
   const some = () => 1 + dice.below(12)
   const rows = (first: number) =>
     Array.from({ length: ROWS }, (_, at) => `(${first + at}, 'v${at}', ${some()})`).join(', ')
-  const columns = "(k INTEGER PRIMARY KEY, v VARCHAR DEFAULT 'none', q INTEGER DEFAULT 20)"
+  const columns = defineColumns(language, 20)
   const change = (sql: string) => say(world, 'a', statement(sql, { expect: 'ok' }))
   const read = () =>
     say(world, 'a', statement(`SELECT k, v, q FROM ${to} ORDER BY k`, { compare: ORDERED }))
@@ -221,14 +234,18 @@ export function changeInCommonWays(world: MutationPlanState, dice: Dice): void {
   change(`INSERT INTO ${to} (k, v, q) VALUES (30, DEFAULT, DEFAULT), (31, 'new', ${some()})`)
   const replaced = `INTO ${to} (k, v, q) VALUES (1, 'replaced', ${some()})`
   const action = 'ON CONFLICT (k) DO UPDATE SET v = excluded.v, q = excluded.q'
-  change(language.isShared ? `INSERT ${replaced} ${action}` : `INSERT OR REPLACE ${replaced}`)
-  const sum = `UPDATE ${to} SET q = q + ${some()}, v = v || '!' WHERE k > 2 RETURNING k, v, q`
-  say(world, 'a', statement(sum, { compare: RETURNED }))
+  if (language.hasKeys)
+    change(language.isShared ? `INSERT ${replaced} ${action}` : `INSERT OR REPLACE ${replaced}`)
+  const sum = `UPDATE ${to} SET q = q + ${some()}, v = v || '!' WHERE k > 2`
+  if (language.hasReturning)
+    say(world, 'a', statement(`${sum} RETURNING k, v, q`, { compare: RETURNED }))
+  else change(sum)
   change(`UPDATE ${to} SET q = DEFAULT WHERE k IN (2, 3)`)
   read()
-  change(
-    `INSERT INTO ${to} SELECT k, v, q FROM ${from} ON CONFLICT (k) DO UPDATE SET q = excluded.q WHERE ${to}.q > ${some()}`,
-  )
+  if (language.hasKeys)
+    change(
+      `INSERT INTO ${to} SELECT k, v, q FROM ${from} ON CONFLICT (k) DO UPDATE SET q = excluded.q WHERE ${to}.q > ${some()}`,
+    )
   change(
     `MERGE INTO ${to} AS t USING ${from} AS s ON t.k = s.k - 1 WHEN MATCHED AND s.q > 6 THEN DELETE WHEN MATCHED AND s.q > 2 THEN UPDATE SET q = s.q + 100 WHEN NOT MATCHED THEN INSERT (k, v) VALUES (s.k + 100, s.v)`,
   )

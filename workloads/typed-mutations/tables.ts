@@ -61,15 +61,19 @@ interface TableCreator {
 /** The CHECK of the counter column allows values below this. */
 const COUNTER_LIMIT = 1_000_000
 
-function definition({ name, role, ...column }: TrackedColumn, { inColumn }: Language): string {
+function definition(
+  { name, role, ...column }: TrackedColumn,
+  { inColumn, hasKeys }: Language,
+): string {
   const type = inColumn(column.type)
+  const constraint = (text: string) => (hasKeys ? ` ${text}` : '')
   switch (role) {
     case 'key':
-      return `${name} ${type} PRIMARY KEY`
+      return `${name} ${type}${constraint('PRIMARY KEY')}`
     case 'unique':
-      return `${name} ${type} UNIQUE`
+      return `${name} ${type}${constraint('UNIQUE')}`
     case 'counter':
-      return `${name} ${type} NOT NULL DEFAULT 7 CHECK (${name} < ${COUNTER_LIMIT})`
+      return `${name} ${type} NOT NULL DEFAULT 7${constraint(`CHECK (${name} < ${COUNTER_LIMIT})`)}`
     case 'plain':
       return `${name} ${type}`
   }

@@ -47,18 +47,23 @@ export const typedMutations = defineWorkload({
   name: 'typed-mutations',
   summary:
     'Three sessions insert, update and delete values of every type, in transactions that meet.',
-  requires: ['multi-session', 'schemas', 'transactions', 'returning', 'on-conflict'],
-  leavesOut: { 'duckdb-types': 'the types and statements that only DuckDB has' },
+  requires: ['multi-session', 'schemas', 'transactions'],
+  leavesOut: {
+    'duckdb-types': 'the types and statements that only DuckDB has',
+    returning: 'RETURNING clauses',
+    'on-conflict': 'upserts, keys and CHECK constraints',
+  },
   features: featuresOf('typed-mutations'),
   plan: (context) => {
-    const { isShared } = languageFor(context)
+    const { isShared, hasKeys } = languageFor(context)
+    const ifKeys = <T>(intent: T): readonly T[] => (hasKeys ? [intent] : [])
     return story<MutationPlanState>({
       begin: (dice) => createTables(newWorld(context), dice),
       intents: [
         { weight: 10, act: writeSomething(insertRows, {}) },
         { weight: 4, act: writeSomething(insertFlawed, { keyed: true, changed: true }) },
         { weight: 2, act: writeSomething(insertDefault, { keyed: true }) },
-        { weight: 5, act: writeSomething(upsert, { keyed: true, changed: true }) },
+        ...ifKeys({ weight: 5, act: writeSomething(upsert, { keyed: true, changed: true }) }),
         { weight: 6, act: writeSomething(update, { changed: true }) },
         { weight: 1, act: writeSomething(moveKey, { keyed: true, changed: true }) },
         { weight: 4, act: writeSomething(remove, { changed: true }) },
@@ -71,10 +76,10 @@ export const typedMutations = defineWorkload({
         { weight: 3, act: badParameterInTransaction },
         { weight: 2, act: createInTransaction },
         { weight: 2, act: isShared ? updateAfterWaiting : updateConflict },
-        { weight: 2, act: isShared ? insertAfterWaiting : keyConflict },
+        ...ifKeys({ weight: 2, act: isShared ? insertAfterWaiting : keyConflict }),
         { weight: 3, act: alterTable },
         { weight: 3, act: writeSomething(copyIntoTable, {}) },
-        { weight: 2, act: writeSomething(copyFlawed, { keyed: true, changed: true }) },
+        ...ifKeys({ weight: 2, act: writeSomething(copyFlawed, { keyed: true, changed: true }) }),
         { weight: 2, act: copyManyRows },
         { weight: 5, act: changeByForms },
         { weight: 4, act: workWithObject },

@@ -65,7 +65,7 @@ export function insertRows(world: MutationPlanState, { session, table, dice }: W
   if (keyOf(table) === undefined && dice.chance(2, 3)) rows.push(dice.pick(rows))
   if (rows.length > 1) reach(world, 'insert-many')
   reach(world, 'insert')
-  const returning = dice.chance(1, 5)
+  const returning = world.language.hasReturning && dice.chance(1, 5)
   if (returning) reach(world, 'returning')
   sendInsert(world, { session, table, rows, dice, ending: returning ? 'RETURNING n' : '' })
   remember(world, table, rows)
@@ -115,7 +115,9 @@ export function insertFlawed(
   { session, table, dice }: WriteTarget,
 ): void {
   const rows = [drawRow(world, table, dice), drawRow(world, table, dice)]
-  const flaw = dice.pick(['duplicate-key', 'duplicate-key', 'not-null', 'check'] as const)
+  const flaw = world.language.hasKeys
+    ? dice.pick(['duplicate-key', 'duplicate-key', 'not-null', 'check'] as const)
+    : 'not-null'
   rows.splice(1, 0, flawedRow(world, table, { flaw, dice }))
   reach(world, `${flaw}-in-the-middle`)
   const state = transactionOf(world.script, session)
@@ -156,7 +158,7 @@ export function upsert(world: MutationPlanState, { session, table, dice }: Write
   const rows = [old, drawRow(world, table, dice)]
   const nothing = dice.chance(1, 3)
   reach(world, nothing ? 'on-conflict-nothing' : 'on-conflict-update')
-  const returning = dice.chance(1, 3) ? ' RETURNING k, n' : ''
+  const returning = world.language.hasReturning && dice.chance(1, 3) ? ' RETURNING k, n' : ''
   if (returning) reach(world, 'returning')
   const action = nothing ? 'DO NOTHING' : `(k) DO UPDATE SET ${conflictAction(table, dice)}`
   sendInsert(world, { session, table, rows, dice, ending: `ON CONFLICT ${action}${returning}` })
@@ -192,7 +194,7 @@ export function update(world: MutationPlanState, { session, table, dice }: Write
     sets.push(`${name} = ${writer.value(updateValue(world, { type, writer, dice }))}`)
   }
   const where = condition(world, { table, writer, dice })
-  const returning = dice.chance(1, 5) ? ' RETURNING n' : ''
+  const returning = world.language.hasReturning && dice.chance(1, 5) ? ' RETURNING n' : ''
   if (returning) reach(world, 'returning')
   const text = `UPDATE ${table.name} SET ${sets.join(', ')}${where}${returning}`
   change(
@@ -256,7 +258,7 @@ export function remove(world: MutationPlanState, { session, table, dice }: Write
   const where = hit
     ? `k = ${writer.value(keyText(table, dice.pick(keys)))}`
     : `n = ${writer.value({ type: 'INTEGER', text: String(dice.below(4)) })}`
-  const returning = dice.chance(1, 5) ? ' RETURNING n' : ''
+  const returning = world.language.hasReturning && dice.chance(1, 5) ? ' RETURNING n' : ''
   if (returning) reach(world, 'returning')
   const text = `DELETE FROM ${table.name} WHERE ${where}${spared}${returning}`
   change(

@@ -24,10 +24,19 @@ test.each([
   ],
   [
     'nothing',
-    without(postgres, 'returning', 'on-conflict'),
+    without(postgres, 'schemas', 'transactions'),
     0,
     [
-      'the workload typed-mutations is left out: INSERT ... RETURNING is not understood; INSERT ... ON CONFLICT is not understood',
+      'the workload typed-mutations is left out: no schema can be made; BEGIN and ROLLBACK are not understood',
+    ],
+  ],
+  [
+    'the part that a lake supports',
+    without(lab, 'returning', 'on-conflict'),
+    1,
+    [
+      'the workload typed-mutations leaves out RETURNING clauses: INSERT ... RETURNING is not understood',
+      'the workload typed-mutations leaves out upserts, keys and CHECK constraints: INSERT ... ON CONFLICT is not understood',
     ],
   ],
 ] as const)('of a workload %s runs, and the run says so', (_, profile, count, said) => {

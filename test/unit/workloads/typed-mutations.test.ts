@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest'
+import { planOf } from '../../../src/generate/sample.js'
+import { statementsOf } from '../../../src/model/plan.js'
+import type { Capability } from '../../../src/model/profile.js'
+import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
+import { runInProcess } from './in-process.js'
+
+const KEYS = /ON CONFLICT|INSERT OR |PRIMARY KEY|UNIQUE|REFERENCES|CHECK \(/
+
+test.each([
+  ['returning', /RETURNING/, KEYS],
+  ['on-conflict', KEYS, /RETURNING/],
+])('without %s, the other statements remain valid', async (missing, skipped, kept) => {
+  const context = { supports: (one: Capability) => one !== missing, maxSteps: 100 }
+  const plans = Array.from({ length: 100 }, (_, seed) =>
+    planOf(typedMutations, context, BigInt(seed)),
+  )
+  const texts = plans.flatMap(statementsOf).map(({ sql }) => sql)
+  expect(texts.filter((sql) => skipped.test(sql))).toEqual([])
+  for (const pattern of [kept, /^UPDATE/, /^DELETE/, /^MERGE/, /^COPY/, /^ROLLBACK/])
+    expect(
+      texts.some((sql) => pattern.test(sql)),
+      String(pattern),
+    ).toBe(true)
+  for (const plan of plans.slice(0, 6)) {
+    const answers = await runInProcess(plan)
+    expect(answers.filter((one) => one.expect !== undefined && one.expect !== one.got)).toEqual([])
+  }
+})
