@@ -1,15 +1,12 @@
-import { classesOf, isRefusalOfGood, isSentAsRefusal } from '../../judge/error-class.js'
 import { firstLine } from '../../model/clip.js'
-import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
-import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
+import { isSuccess } from '../../model/outcome.js'
 import { type Plan, type Step, statementAt } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
 import type { Delivery } from '../../model/statement.js'
 import { asSimpleQueries } from '../../reduce/delivery.js'
-import { isRead } from '../../sql/statement-kind.js'
-import type { Trial } from '../../trial/trial.js'
-import { FAILS, needsOfSteps, needText } from './statement-needs.js'
+import { isLost, isMisreadAt } from './rejection.js'
+import { FAILS, needsOfStep, needsOfSteps, needText } from './statement-needs.js'
 import { isStored, StoredTypes } from './stored-types.js'
 
 interface Refusal {
@@ -35,9 +32,8 @@ export interface SupportedPlan {
 }
 
 /**
- * Learns what an endpoint refuses while cases run. When a statement succeeds, the endpoint supports every feature in
- * it. When one is refused, the reason is among its features that have never succeeded. So the possible reasons become
- * fewer with every case.
+ * The features that an endpoint supports and rejects. A successful statement proves all of its features. A rejected
+ * statement, once isolated, rules out the combination of its features that have never succeeded.
  */
 export class Refusals {
   readonly stored: StoredTypes
@@ -73,7 +69,7 @@ export class Refusals {
    * Changes the steps that need all features of a refusal. They are sent as simple queries where that needs fewer
    * features, and are left out otherwise.
    */
-  supportedPart(plan: Plan, reference: readonly StepRecord[]): SupportedPlan {
+  supportedPart(plan: Plan, reference: readonly StepRecord[], isRerun = false): SupportedPlan {
     const reasons = this.refusals.map((refusal) => {
       const needs = this.needsNow(refusal)
       return { refusal, needs, because: reasonText(refusal.because, needs) }
@@ -84,7 +80,7 @@ export class Refusals {
     const needs = needsOfSteps(plan, reference)
     const parts = plan.steps.map((step, index) => {
       const reason = reasonFor(needs[index])
-      if (!reason || isTriedAgain(reason.refusal)) return [step]
+      if (!reason || (!isRerun && isTriedAgain(reason.refusal))) return [step]
       const { because } = reason
       const simple = asSimpleQueries(step).filter((one, at) => {
         const alone = { ...plan, steps: [one] }
@@ -97,33 +93,19 @@ export class Refusals {
     return { plan: changed, refused: counted(refused), simplified: counted(simplified) }
   }
 
-  /**
-   * Learns from the statements that only the subject refuses with a clear error. It stops at the first refusal that may
-   * have caused later ones. Returns whether anything new was learned.
-   */
-  learn({ evidence }: Trial): boolean {
-    if (evidence.concurrent) return false
-    const needs = this.seen(evidence)
-    let isLearned = false
-    for (const stepIndex of evidence.plan.steps.keys()) {
-      const answer = refusedAt(evidence, stepIndex)
-      if (!answer || evidence.subject.records[stepIndex]?.isReopened) continue
-      if (!isCleanRefusal(answer)) break
-      const why = `the endpoint refuses %: ${firstLine(answer.message).replaceAll('%', '')}`
-      isLearned = this.add(needs[stepIndex], why) || isLearned
-      if (hasFollowers(evidence, stepIndex)) break
-    }
-    // Only the last trial of a case is reported. Giving up a delivery before it would hide the lost connection.
-    if (!isLearned) this.countLosses(evidence, needs)
-    return isLearned
+  /** Whether a statement with these features is known to be unsupported. */
+  covers(needs: ReadonlySet<string>): boolean {
+    return this.refusals.some((refusal) => isWithin(this.needsNow(refusal), needs))
   }
 
   /** The steps after a lost connection that was not replaced say nothing about their deliveries. */
-  private countLosses({ plan, subject }: Evidence, needs: readonly ReadonlySet<string>[]): void {
-    for (const { stepIndex, outcomes, isReopened = false } of subject.records) {
-      if (!outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')) continue
+  countLosses(evidence: Evidence): void {
+    const { plan, subject, concurrent } = evidence
+    if (concurrent) return
+    for (const { stepIndex, isReopened = false } of subject.records.filter(isLost)) {
       const { delivery = 'simple' } = statementAt(plan, stepIndex) ?? {}
-      if (delivery !== 'simple') this.countLost(delivery, isReopened, needs[stepIndex])
+      if (delivery !== 'simple')
+        this.countLost(delivery, isReopened, needsOfStep(evidence, stepIndex))
       if (!isReopened) return
     }
   }
@@ -144,28 +126,30 @@ export class Refusals {
     this.refusals.unshift({ needs: new Set(needs), because, times: 0, trust: 'sure' })
   }
 
-  /** Remembers the features that have worked, and returns the features that each step needs. */
-  private seen({ plan, reference, subject }: Evidence): readonly ReadonlySet<string>[] {
+  /** Remembers the features that have worked. */
+  recordSuccesses({ plan, reference, subject }: Evidence): void {
     const needs = needsOfSteps(plan, reference.records)
     for (const [index, record] of subject.records.entries())
       if (record.outcomes.every(isSuccess) && !isMisreadAt({ plan, reference, subject }, index))
         for (const need of needs[index] ?? []) this.known.add(need)
-    return needs
   }
 
-  private add(all: ReadonlySet<string> = new Set(), why: string): boolean {
-    const needs = this.unknownOf(all)
-    if (needs.size === 0) return false
-    const isKnown = this.refusals.some((one) => isSame(this.needsNow(one), needs))
-    if (!isKnown) this.refusals.push({ needs, because: why, times: 0 })
-    return true
+  /** Records the features and the error of an isolated statement that the endpoint rejects. */
+  add(all: ReadonlySet<string>, message: string): void {
+    if (this.covers(all)) return
+    this.refusals.push({
+      needs: this.filterUnproven(all),
+      because: describeRefusal('%', message),
+      times: 0,
+    })
   }
 
   private needsNow({ needs, trust }: Refusal): ReadonlySet<string> {
-    return trust === 'sure' ? needs : this.unknownOf(needs)
+    return trust === 'sure' ? needs : this.filterUnproven(needs)
   }
 
-  private unknownOf(needs: ReadonlySet<string>): ReadonlySet<string> {
+  /** The features that have never worked. */
+  filterUnproven(needs: ReadonlySet<string>): ReadonlySet<string> {
     return new Set([...needs].filter((need) => !this.known.has(need)))
   }
 }
@@ -206,7 +190,7 @@ function counted(counts: ReadonlyMap<string, number>): RefusalReasons {
 }
 
 /**
- * The assumed reason may be wrong. As a test, the 4th, 16th, 64th, ... statement that it concerns is sent as planned.
+ * A feature may be rejected only for some arguments. As a test, the 4th, 16th, 64th, ... statement that it concerns is sent as planned.
  */
 function isTriedAgain(refusal: Refusal): boolean {
   refusal.times += 1
@@ -218,87 +202,11 @@ function reasonText(because: string, needs: Iterable<string>): string {
   return because.replace('%', () => needText(new Set(needs)))
 }
 
-function isSame(one: ReadonlySet<string>, other: ReadonlySet<string>): boolean {
-  return one.size === other.size && isWithin(one, other)
+export function describeRefusal(what: string, message: string): string {
+  return `the endpoint refuses ${what}: ${firstLine(message).replaceAll('%', '')}`
 }
 
 /** Whether a statement with the features `all` needs every one of `needs`. An empty set matches no statement. */
 function isWithin(needs: ReadonlySet<string>, all: ReadonlySet<string>): boolean {
   return needs.size > 0 && [...needs].every((need) => all.has(need))
-}
-
-/** Whether only the reference executes a step, or all statements of it. */
-export function isRefusedAt(evidence: Evidence, stepIndex: number): boolean {
-  return refusedAt(evidence, stepIndex) !== undefined || isMisreadAt(evidence, stepIndex)
-}
-
-/**
- * Whether the subject misunderstood a step that the reference executed. It may answer only one of several statements,
- * or take a table with a column `begin_time` for a BEGIN.
- */
-function isMisreadAt({ plan, reference, subject }: Evidence, stepIndex: number): boolean {
-  const ours = reference.records[stepIndex]?.outcomes ?? []
-  const theirs = subject.records[stepIndex]?.outcomes ?? []
-  if (ours.length === 0 || !ours.every(isSuccess)) return false
-  if (theirs.length < ours.length) return true
-  const step = plan.steps[stepIndex]
-  const isOfTransactions = step?.kind !== 'statement' || OF_TRANSACTIONS.test(step.statement.sql)
-  const tags = theirs.flatMap((outcome) => ('tag' in outcome ? [outcome.tag ?? ''] : []))
-  return !isOfTransactions && tags.some((tag) => OF_TRANSACTIONS.test(tag))
-}
-
-const OF_TRANSACTIONS = /\b(?:begin|start|commit|end|rollback|abort)\b/i
-
-/** Whether only the subject fails at a step, with an error that says that it does not support something. */
-export function isCleanRefusalAt(evidence: Evidence, stepIndex: number): boolean {
-  const answer = refusedAt(evidence, stepIndex)
-  return answer !== undefined && isCleanRefusal(answer)
-}
-
-/**
- * The subject's answer to a step at which only the reference succeeds. Without a reference, every step succeeds there but
- * those that are meant to fail.
- */
-function refusedAt({ plan, reference, subject }: Evidence, stepIndex: number): Outcome | undefined {
-  const ours = reference.records[stepIndex]?.outcomes
-  const isMeant = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
-  if (!ours?.every(isSuccess) || (ours.length === 0 && isMeant)) return undefined
-  const last = subject.records[stepIndex]?.outcomes.at(-1)
-  return last && !isSuccess(last) ? last : undefined
-}
-
-/** Whether later steps may fail because this one was refused: it writes, or it has aborted its transaction. */
-function hasFollowers({ plan, subject }: Evidence, stepIndex: number): boolean {
-  const step = plan.steps[stepIndex]
-  const isFailed = subject.records[stepIndex]?.status === 'E'
-  return isFailed || step?.kind !== 'statement' || !isRead(step.statement.sql)
-}
-
-const OF_LANGUAGE: ReadonlySet<ErrorClass> = new Set([
-  'not-implemented',
-  'parser',
-] satisfies ErrorClass[])
-const OF_NAMES: ReadonlySet<ErrorClass> = new Set(['binder', 'catalog'] satisfies ErrorClass[])
-
-/** Objects that a plan creates. An endpoint that does not find one has lost it; that is no missing feature. */
-const OF_THE_CASE =
-  /\b(?:table|view|schema|relation|sequence|index|column|catalog|database|statement|portal)\b/i
-
-/** The function is there, and the endpoint has lost the type of an argument. */
-const AMBIGUOUS = /best candidate function/
-
-/** What whoever runs the endpoint has forbidden. */
-const FORBIDDEN = /\b(?:permission denied|configuration has been locked|in read-only mode)\b/i
-
-function isCleanRefusal(answer: Outcome): answer is Failure {
-  if (answer.kind !== 'error') return false
-  if (FORBIDDEN.test(answer.message)) return true
-  if (isSentAsRefusal(answer)) return isRefusalOfGood(answer)
-  const classes = classesOf(answer)
-  if (classes.some((one) => OF_LANGUAGE.has(one))) return true
-  // The part after a prefix such as `Catalog Error: `.
-  const said = firstLine(answer.message).replace(/^.*?\bError: /, '')
-  return (
-    classes.some((one) => OF_NAMES.has(one)) && !OF_THE_CASE.test(said) && !AMBIGUOUS.test(said)
-  )
 }

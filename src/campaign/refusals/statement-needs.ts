@@ -2,12 +2,16 @@ import { deliveryFeatures } from '../../corpus/features/delivery-features.js'
 import { type FunctionNames, readStatements } from '../../corpus/features/reading.js'
 import { statementFeatures } from '../../corpus/features/statement-features.js'
 import { typeFeatures } from '../../corpus/features/type-features.js'
-import type { StepRecord } from '../../model/history.js'
+import { readType, typeEdges } from '../../corpus/features/type-names.js'
+import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { isKeyword } from '../../sql/keywords.js'
+import { significantTokens } from '../../sql/lexer.js'
 
-/** Every name that a text calls counts as a function, even a macro of the case, but no keyword: `FROM (`. */
-const ANY_FUNCTION = { has: (name: string) => !isKeyword(name) } as unknown as FunctionNames
+/** Every name that a text calls counts as a function, even a macro of the case, but no keyword: `FROM (`, `STDIN (`. */
+const ANY_FUNCTION = {
+  has: (name: string) => !isKeyword(name) && !/^std(?:in|out)$/.test(name),
+} as unknown as FunctionNames
 
 /**
  * Features that say nothing about the endpoint: rules for comparing, the position of a parameter, and the simple
@@ -44,6 +48,19 @@ export function needsOfSteps(
   })
 }
 
+/** The features of one executed step. */
+export function needsOfStep({ plan, reference }: Evidence, stepIndex: number): ReadonlySet<string> {
+  const steps = plan.steps.slice(stepIndex, stepIndex + 1)
+  return needsOfSteps({ ...plan, steps }, reference.records.slice(stepIndex))[0] ?? new Set()
+}
+
+/** The features that a result column of this type needs. */
+export function needsOfResult(type: string, isBinary: boolean): ReadonlySet<string> {
+  const parsed = readType(significantTokens(type), 0)
+  const edges = parsed ? [...typeEdges(parsed)] : []
+  return new Set(edges.map((edge) => `${isBinary ? 'binary ' : ''}result:${edge}`))
+}
+
 /** Features for types that are sent in binary, because an endpoint may support a type only as text. */
 function inBinary(step: Step, needs: ReadonlySet<string>): readonly string[] {
   const { results, parameters } = (step.kind === 'statement' && step.statement.wire) || {}
@@ -72,12 +89,13 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 
 /**
  * Names the feature that is most likely the reason where several are new. For example, a function comes before the kind
- * of statement that calls it.
+ * of statement that calls it. Equally likely features are all named.
  */
 export function needText(needs: ReadonlySet<string>): string {
   for (const [pattern, words] of KINDS) {
-    const found = [...needs].find((need) => pattern.test(need))
-    if (found !== undefined) return found.replace(pattern, words)
+    const found = [...needs].filter((need) => pattern.test(need))
+    const names = new Set(found.map((need) => need.replace(pattern, words)))
+    if (names.size > 0) return [...names].join(' with ')
   }
   return 'it'
 }

@@ -1,12 +1,16 @@
+import { type ParsedType, readType } from '../../corpus/features/type-names.js'
 import { type Plan, planOfStatements } from '../../model/plan.js'
 import type { Refused } from '../../model/profile.js'
 import { statement } from '../../model/statement.js'
 import { tableOfStep, withColumns } from '../../reduce/inside/columns.js'
 import type { CreatedColumn } from '../../reduce/inside/shapes.js'
+import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 
 /** The prefix that marks a type that cannot be stored, in the list of refused features. */
 const PREFIX = 'stored:'
+
+const CONTROL_TYPE = 'INTEGER'
 
 export function isStored(need: string): boolean {
   return need.startsWith(PREFIX)
@@ -44,38 +48,50 @@ export class StoredTypes {
   }
 
   /**
-   * Finds out which types made a CREATE TABLE or an INSERT fail. It runs the statement with a single column, once for each type.
-   * `isRefused` gives undefined where the reference fails, too. True where some of the types are refused and another is taken.
+   * Tests the column types of a rejected CREATE TABLE or INSERT, and returns whether one is newly unsupported. The probes
+   * take nothing else from the statement, because its constraints, clauses or protocol mode may be the real cause.
+   * `isRefused` returns undefined if a probe is inconclusive.
    */
   async learn(
     { plan, stepIndex, grammar }: { plan: Plan; stepIndex: number; grammar: Grammar },
     isRefused: (plan: Plan) => Promise<boolean | undefined>,
   ): Promise<boolean> {
     const table = tableOfStep(plan, stepIndex, grammar)
-    const types = [...new Set(table?.columns.map(({ type }) => type))]
-    if (!table || types.length < 2) return false
-    const steps = [table.stepIndex, stepIndex].flatMap((at) => plan.steps[at] ?? [])
-    const isRefusedAlone = (type: string) => {
-      // Without its constraints and its delivery, for which a CREATE TABLE may be refused as well.
-      if (stepIndex === table.stepIndex)
-        return isRefused(planOfStatements([statement(`CREATE TABLE t (c ${type})`)]))
-      const column = table.columns.find((one) => one.type === type)
-      return isRefused(
-        withColumns({ ...plan, steps }, ({ name }) => name === column?.name, grammar),
-      )
+    const untested = [...new Set(table?.columns.map(({ type }) => type))].filter(
+      (type) => isBuiltIn(type) && !this.taken.has(type) && !this.refused.has(type),
+    )
+    const bisect = async (types: readonly string[]): Promise<readonly string[]> => {
+      const answer = await isRefused(buildProbe(types))
+      if (answer === false) for (const type of types) this.taken.add(type)
+      if (answer === false || types.length === 1) return answer ? types : []
+      const half = Math.ceil(types.length / 2)
+      return [...(await bisect(types.slice(0, half))), ...(await bisect(types.slice(half)))]
     }
-    const refused: string[] = []
-    for (const type of types.filter((one) => !this.taken.has(one) && !this.refused.has(one))) {
-      const answer = await isRefusedAlone(type)
-      if (answer) refused.push(type)
-      else if (answer === false) this.taken.add(type)
-    }
-    // Where this statement fails also with a type that is stored, the types are not the reason.
-    const stored = types.find((type) => this.taken.has(type))
-    if (refused.length === 0 || stored === undefined || (await isRefusedAlone(stored)) !== false)
+    const refused = untested.length > 0 ? await bisect(untested) : []
+    // If the control fails too, the endpoint rejects the probe itself and not its types.
+    if (refused.length === 0 || (await isRefused(buildProbe([CONTROL_TYPE]))) !== false)
       return false
     for (const type of refused)
       this.refused.set(type, `the endpoint does not store the type ${type}`)
     return true
   }
+}
+
+/** A type that the case itself creates does not exist in a probe. */
+function isBuiltIn(type: string): boolean {
+  const parsed = readType(significantTokens(type), 0)
+  return parsed !== undefined && !usesOwnType(parsed)
+}
+
+function usesOwnType({ name, inside }: ParsedType): boolean {
+  return name === 'of the case' || inside.some(usesOwnType)
+}
+
+function buildProbe(types: readonly string[]): Plan {
+  const columns = types.map((type, index) => `c${index} ${type}`).join(', ')
+  const values = types.map((type) => `CAST(NULL AS ${type})`).join(', ')
+  return planOfStatements([
+    statement(`CREATE TABLE t (${columns})`),
+    statement(`INSERT INTO t VALUES (${values})`),
+  ])
 }

@@ -1,11 +1,9 @@
 import { unanswered } from '../../findings/unanswered.js'
-import type { StepRecord } from '../../model/history.js'
-import { isSuccess } from '../../model/outcome.js'
+import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Plan } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
-import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import {
   execute,
@@ -16,11 +14,12 @@ import {
   type TrialSettings,
   tryPlan,
 } from '../../trial/trial.js'
-import { isCleanRefusalAt, isRefusedAt, type Refusals } from './refusals.js'
+import { Learner, type UnsupportedStep } from './learner.js'
+import type { Refusals } from './refusals.js'
 import type { StoredTypes } from './stored-types.js'
 
-/** How often a case is run again at most, each time without the statements that were refused. */
-const AGAIN_MAX = 12
+/** One rejection can mask another, so a case may need several reruns. The last one stops before the first rejection. */
+const RERUNS_MAX = 3
 
 export interface TrialContext {
   readonly sides: Sides
@@ -51,23 +50,34 @@ export class SupportedTrials {
   constructor(private readonly running: TrialContext) {}
 
   async run(asPlanned: Plan): Promise<SupportedTrial> {
-    const { refusals } = this.running
+    const { refusals, grammar } = this.running
     const [refused, simplified, hung]: [CountedReason[], CountedReason[], Trial[]] = [[], [], []]
     if (!refusals) return { trial: await this.tryOnce(asPlanned), refused, simplified, hung }
+    const learner = new Learner({ refusals, grammar, execute: (probe) => this.probe(probe) })
     let plan = asPlanned
-    for (let again = 0; ; again += 1) {
+    for (let reruns = 0; ; reruns += 1) {
       const stored = await this.withStoredColumns(plan)
       plan = stored.plan
       refused.push(...stored.because.map((because) => ({ what: 'column', because, count: 1 })))
-      const supported = refusals.supportedPart(plan, await this.answersOfReference(plan))
+      const supported = refusals.supportedPart(
+        plan,
+        await this.answersOfReference(plan),
+        reruns > 0,
+      )
       refused.push(...supported.refused.map((one) => ({ what: 'statement', ...one })))
       simplified.push(...supported.simplified.map((one) => ({ what: 'statement', ...one })))
       plan = supported.plan
       const trial = await this.tryOnce(plan)
-      const isLearned =
-        again < AGAIN_MAX && ((await this.learnTypes(trial)) || refusals.learn(trial))
-      if (!isLearned) return { trial, refused, simplified, hung }
+      const unsupported = reruns < RERUNS_MAX ? await learner.learn(trial.evidence) : []
+      if (unsupported.length === 0) {
+        // Only the last trial is reported. Giving up a delivery earlier would hide the lost connection.
+        refusals.countLosses(trial.evidence)
+        return { trial, refused, simplified, hung }
+      }
       hung.push(...onlyHangs(trial, this.running.sides))
+      const rest = (reruns + 1 < RERUNS_MAX ? skipSteps : truncate)(plan, unsupported)
+      refused.push(...rest.skipped)
+      plan = { ...plan, steps: rest.steps }
     }
   }
 
@@ -77,27 +87,16 @@ export class SupportedTrials {
     return grammar && types ? types.supportedPart(plan, grammar) : { plan, because: [] }
   }
 
-  /**
-   * Finds the first table that only the subject could not create or fill, and learns which column types caused that.
-   */
-  private async learnTypes({ evidence }: Trial): Promise<boolean> {
-    const { refusals, sides, settings } = this.running
-    const { plan } = evidence
-    const stepIndex = [...plan.steps.keys()].find((index) => isRefusedAt(evidence, index))
-    const step = plan.steps[stepIndex ?? -1]
-    if (stepIndex === undefined || step?.kind !== 'statement') return false
-    if (!isCleanRefusalAt(evidence, stepIndex)) return false
-    if (evidence.concurrent || !/^(?:CREATE TABLE|INSERT)$/.test(statementKind(step.statement.sql)))
-      return false
-    const grammar = await this.running.grammar?.()
-    if (!refusals || !grammar) return false
-    const quiet = { ...settings, onLost: undefined, onCut: undefined }
-    return refusals.stored.learn({ plan, stepIndex, grammar }, async (alone) => {
-      const trial = await this.running.untilReached(() => tryPlan(alone, sides, [], quiet))
-      if (alone.steps.some((_, index) => isRefusedAt(trial.evidence, index))) return true
-      const answers = trial.evidence.subject.records.flatMap(({ outcomes }) => outcomes)
-      return answers.every(isSuccess) ? false : undefined
-    })
+  private async probe(plan: Plan): Promise<Evidence> {
+    const { sides, settings, untilReached } = this.running
+    const quiet = {
+      ...settings,
+      onLost: undefined,
+      onCut: undefined,
+      watches: undefined,
+      repeatsReference: false,
+    }
+    return (await untilReached(() => tryPlan(plan, sides, [], quiet))).evidence
   }
 
   private tryOnce(plan: Plan): Promise<Trial> {
@@ -113,6 +112,32 @@ export class SupportedTrials {
     }
     const side = { settings, oracles: [], profile: sides.profile }
     return (await execute(plan, sides.reference, side)).records
+  }
+}
+
+interface RemainingSteps {
+  readonly steps: Plan['steps']
+  readonly skipped: readonly CountedReason[]
+}
+
+function skipSteps({ steps }: Plan, unsupported: readonly UnsupportedStep[]): RemainingSteps {
+  const reasons = new Map(
+    unsupported.flatMap(({ stepIndex, skipReason }) =>
+      skipReason ? [[stepIndex, skipReason] as const] : [],
+    ),
+  )
+  return {
+    steps: steps.filter((_, index) => !reasons.has(index)),
+    skipped: [...reasons.values()].map((because) => ({ what: 'statement', because, count: 1 })),
+  }
+}
+
+function truncate({ steps }: Plan, [first]: readonly UnsupportedStep[]): RemainingSteps {
+  const kept = steps.slice(0, first?.stepIndex)
+  const because = `the case still had unsupported statements after ${RERUNS_MAX} attempts`
+  return {
+    steps: kept,
+    skipped: [{ what: 'statement', because, count: steps.length - kept.length }],
   }
 }
 

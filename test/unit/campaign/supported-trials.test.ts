@@ -71,7 +71,9 @@ describe('what an unknown endpoint refuses', () => {
     const sql = `-- @delivery extended results=binary\nSELECT DATE '2020-01-01';\nSELECT 2;`
     const first = await run(sql)
     expect(first).toMatchObject({ found: undefined, reasons: [], simplified: [{ count: 1 }] })
-    expect(first.sent.filter((one) => one.includes('DATE'))).toHaveLength(2)
+    // The case runs twice. Four probes narrow the rejection down to binary results.
+    expect(first.sent.filter((one) => one === 'SELECT 2')).toHaveLength(2)
+    expect(first.sent.filter((one) => one.includes('DATE'))).toHaveLength(2 + 4)
     const second = await run(sql)
     expect(second.sent.filter((one) => one.includes('DATE'))).toHaveLength(1)
   })
@@ -185,6 +187,85 @@ SELECT a FROM t;`
     const run = refusing(/99/, { ...NO_FUNCTION, message: 'Parser Error: no' } as Outcome)
     const found = await run('SELECT 1 + 2; SELECT 99 + 2;')
     expect(found).toMatchObject({ found: 'outcome', reasons: [] })
+  })
+})
+
+describe('learning from isolated statements', () => {
+  const unsupported: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'not yet' }
+  const countRuns = (sent: readonly string[]) => sent.filter((sql) => sql === 'SELECT 7').length
+
+  test('blames a clause, not the type of the column that it names', async () => {
+    const { reasons } = await refusing(
+      /RETURNING/,
+      unsupported,
+    )(
+      `CREATE TABLE t (n INTEGER, v VARCHAR); INSERT INTO t (n, v) VALUES (1, 'a') RETURNING n; SELECT v FROM t;`,
+    )
+    expect(reasons).toEqual(['1 the endpoint refuses RETURNING in INSERT: not yet'])
+  })
+
+  test('blames only the unsupported one of several new functions', async () => {
+    const run = refusing(/reverse/, unsupported)
+    const { reasons } = await run("SELECT upper('a'), lower(reverse('b')), abs(1);")
+    expect(reasons).toEqual(['1 the endpoint refuses the function reverse: not yet'])
+    expect((await run("SELECT reverse('c'); SELECT upper('d');")).sent).toEqual([
+      "SELECT upper('d')",
+    ])
+  })
+
+  test('does not let a new function excuse an unrelated error', async () => {
+    const result = await refusing(/99/, unsupported)('SELECT 1; SELECT abs(1), 99;')
+    expect(result).toMatchObject({ found: 'outcome', reasons: [] })
+  })
+
+  test('learns nothing from a rejection that does not reproduce', async () => {
+    const errors = [unsupported]
+    const run = telling((sql) => (sql.includes('abs') ? errors.pop() : undefined))
+    expect(await run('SELECT abs(1);')).toMatchObject({ found: 'outcome', reasons: [] })
+    expect((await run('SELECT abs(2);')).sent).toEqual(['SELECT abs(2)'])
+  })
+
+  test('does not blame the result type of a rejected query', async () => {
+    const result = await refusing(/99/, unsupported)('SELECT 1; SELECT 1.5, 99;')
+    expect(result).toMatchObject({ found: 'outcome', reasons: [] })
+  })
+
+  test('skips only the statement if no edit isolates a feature', async () => {
+    const run = refusing(/99/, unsupported)
+    const { reasons } = await run('SELECT 1; SELECT abs(1), abs(2), abs(3), 99;')
+    expect(reasons).toEqual(['1 the endpoint refuses a statement: not yet'])
+    expect((await run('SELECT abs(4);')).sent).toEqual(['SELECT abs(4)'])
+  })
+
+  test('treats a missing extension as unsupported', async () => {
+    const message =
+      'Catalog Error: Type with name "JSON" is not in the catalog, but it exists in the json extension.'
+    const run = refusing(/JSON/, { kind: 'error', errorClass: 'catalog', message })
+    const { reasons } = await run('CREATE TABLE t (a INTEGER, j JSON); SELECT a FROM t;')
+    expect(reasons).toEqual(['1 the endpoint does not store the type JSON'])
+  })
+
+  const functions = ['abs', 'sign', 'floor', 'ceil', 'sqrt']
+  const inserts = functions.map((name) => `INSERT INTO t VALUES (${name}(1));`).join(' ')
+  const anyFunction = new RegExp(functions.join('|'))
+
+  test('reruns a case once for several rejected writes', async () => {
+    const run = refusing(anyFunction, unsupported)
+    const { found, reasons, sent } = await run(`SELECT 7; CREATE TABLE t (a INTEGER); ${inserts}`)
+    expect([found, reasons.length, countRuns(sent)]).toEqual([undefined, 5, 2])
+  })
+
+  test('truncates a case in which each rejection masks the next', async () => {
+    let isAborted = false
+    const run = telling((sql) => {
+      if (!sql.startsWith('INSERT')) isAborted = false
+      if (isAborted) return { kind: 'error', errorClass: 'transaction', message: 'aborted' }
+      isAborted = anyFunction.test(sql)
+      return isAborted ? unsupported : undefined
+    })
+    const { found, reasons, sent } = await run(`SELECT 7; CREATE TABLE t (a INTEGER); ${inserts}`)
+    expect([found, countRuns(sent)]).toEqual([undefined, 4])
+    expect(reasons.at(-1)).toBe('3 the case still had unsupported statements after 3 attempts')
   })
 })
 
