@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util'
 import { clip } from '../../model/clip.js'
 import type { ServerReport } from '../../model/server-report.js'
 import { withoutSecrets } from '../../sql/secrets.js'
@@ -10,12 +11,14 @@ interface Head {
   readonly hasEnd?: true
   /** Part of the name beside a stack, too. A panic has the same stack for each of its messages. */
   readonly isNamed?: true
+  /** Further lines that belong to this kind of report. */
+  readonly continues?: RegExp
 }
 
 const HEADS: readonly Head[] = [
   {
     kind: 'Sanitizer',
-    says: /\b(?:ERROR|WARNING): (?<kind>\w+Sanitizer): (.+?)(?: on (?:unknown )?address .*| \(pid.*|$)/,
+    says: /\b(?:ERROR|WARNING): (?<kind>\w+Sanitizer): (.+?)(?: on (?:unknown )?address .*| on 0x.*|: memory ranges .*| \(pid.*|$)/,
     hasEnd: true,
     isNamed: true,
   },
@@ -36,14 +39,37 @@ const HEADS: readonly Head[] = [
   },
   { kind: 'PANIC of PostgreSQL', says: /\bPANIC: +(.+)/ },
   { kind: 'internal error of DuckDB', says: /\bINTERNAL Error: (.+)/ },
+  { kind: 'stack overflow in Rust', says: /\bthread '.*' (?:\(\d+\) )?has overflowed its stack()/ },
+  { kind: 'allocation failure in Rust', says: /\bmemory allocation of \d+ bytes failed()$/ },
+  {
+    kind: 'heap corruption',
+    says: /(?<!\S)((?:free|malloc|realloc|munmap_chunk|malloc_consolidate)\(\): (?:double|invalid|corrupt|unaligned|memory corr).*|double free or corruption.*|corrupted (?:size vs\.|double-linked list).*)/,
+  },
+  {
+    kind: 'signal in Go',
+    says: /(?<!\S)(SIG(?:SEGV|BUS|ILL|FPE|ABRT)): [a-z -]+$/,
+    isNamed: true,
+    continues: /^PC=0x|^signal arrived /,
+  },
+  {
+    kind: 'termination in C++',
+    says: /\bterminate called (?:after throwing an instance of )?(.+)/,
+  },
+  // Signal 6 follows a PANIC or assertion that has its own report, and signal 9 comes from outside.
+  { kind: 'crash of PostgreSQL', says: /\bwas terminated by signal (?:4|7|8|10|11): ([\w -]+)/ },
 ]
+
+/** What `docker compose logs`, `kubectl logs --prefix` and their `--timestamps` put before each line. */
+const PREFIX = /^(?:[\w.-]+ +\|(?: |$)|\[pod\/\S+\](?: |$))?(?:\d{4}-\d\d-\d\dT[\d:.]+Z(?: |$))?/
 
 const END = /\bSUMMARY: |^=+$/
 const FRAMES = [
   /^\s*#\d+ +(?:0x[\da-f]+ in )?(.+)/, // sanitizers
-  /^\s+\d+: (?:0x[\da-f]+ - )?(.+)/, // Rust
+  /^\s+\d+: +(?:0x[\da-f]+ - )?(.+)/, // Rust
   /^ {0,2}([\w./-]+\.[^\s(]*(?:\(\*?\w+\)[^\s(]*)?)\(.*\)$/, // Go
 ]
+/** `RUST_BACKTRACE=full` adds hashes that change with each build. */
+const RUST_HASH = /::h[\da-f]{16}\b|\[[\da-f]{8,16}\]/g
 /** Where the code of the frame before it is. */
 const PLACE = /^\s+(?:at )?\S+:\d+/
 /** Other lines that belong to a report without an end. */
@@ -55,7 +81,7 @@ const RUNTIME =
 /** So many functions tell two faults apart. Those that call them depend on the statement. */
 const FRAMES_NAMED = 3
 /** A report may say much about memory, and one without an end must not take the rest of the log. */
-const LINES_MAX = 60
+const LINES_MAX = 80
 const LINE_LENGTH_MAX = 1_000
 
 interface Draft {
@@ -75,7 +101,7 @@ export class ReportReader {
   }
 
   add(text: string): void {
-    const line = clip(text, LINE_LENGTH_MAX)
+    const line = stripVTControlCharacters(clip(text, LINE_LENGTH_MAX)).replace(PREFIX, '')
     const { draft } = this
     if (draft && isPartOf(draft, line)) {
       draft.lines.push(line)
@@ -85,7 +111,7 @@ export class ReportReader {
     this.finish()
     for (const head of HEADS) {
       const found = head.says.exec(line)
-      if (!found) continue
+      if (!found || isInSqlString(line, found.index)) continue
       this.draft = { head, found, lines: [line] }
       return
     }
@@ -102,17 +128,31 @@ export class ReportReader {
   }
 }
 
+/** Whether a position is inside a string literal of a logged statement. */
+function isInSqlString(line: string, index: number): boolean {
+  const before = line.slice(0, index)
+  const start = before.search(/\b(?:SELECT|INSERT|UPDATE|DELETE|MERGE|CREATE|COMMENT|VALUES)\s/i)
+  const hasOpenQuote = (text: string) => text.split("'").length % 2 === 0
+  // The log format may quote the statement too, so count from both the line and the statement.
+  return (
+    start >= 0 &&
+    hasOpenQuote(before) &&
+    hasOpenQuote(before.slice(start)) &&
+    line.includes("'", index)
+  )
+}
+
 function isPartOf({ head, lines }: Draft, line: string): boolean {
   // A panic of Rust has its message on the second line.
   if (head.hasEnd || (head.kind === 'panic in Rust' && lines.length === 1)) return true
-  return INSIDE.test(line) || frameIn(line) !== undefined
+  return INSIDE.test(line) || head.continues?.test(line) || frameIn(line) !== undefined
 }
 
 function reportOf({ head, found, lines }: Draft): ServerReport {
   const { kind = head.kind, file } = found.groups ?? {}
   const stack = stackIn(lines).slice(0, FRAMES_NAMED)
   const message = found.at(-1) === file ? (found[1] ?? lines[1] ?? '') : (found.at(-1) ?? '')
-  const what = head.isNamed || stack.length === 0 ? withoutValues(message) : ''
+  const what = head.isNamed || stack.length === 0 ? withoutValues(masked(message)) : ''
   const where = stack.length > 0 ? stack.join(' < ') : file
   return {
     name: [kind, what && `: ${what}`, where && ` in ${where}`].join(''),
@@ -127,12 +167,13 @@ function reportOf({ head, found, lines }: Draft): ServerReport {
 function withoutValues(message: string): string {
   return message
     .replaceAll(/"[^"]*"/g, '"…"')
-    .replaceAll(/(?<![\w'])\d[\d.,]*/g, 'n')
+    .replaceAll(/(?<![\w'])(?:0x[\da-fA-F]+|\d[\d.,]*)/g, 'n')
     .trim()
 }
 
 function frameIn(line: string): string | undefined {
-  return FRAMES.flatMap((frame) => frame.exec(line)?.[1] ?? []).at(0)
+  const [name] = FRAMES.flatMap((frame) => frame.exec(line)?.[1] ?? [])
+  return name?.replaceAll(RUST_HASH, '')
 }
 
 /** The functions of the first stack. Others say who has freed or written something before. */
@@ -142,7 +183,13 @@ function stackIn(lines: readonly string[]): readonly string[] {
   const rest = lines.slice(first)
   const end = rest.findIndex((line) => frameIn(line) === undefined && !PLACE.test(line))
   const frames = rest.slice(0, end < 0 ? undefined : end).flatMap((line) => frameIn(line) ?? [])
-  return frames.filter((frame) => !RUNTIME.test(frame)).map(functionIn)
+  // These markers delimit the part of a full Rust backtrace that the short one shows.
+  const from = frames.findIndex((frame) => frame.includes('__rust_end_short_backtrace')) + 1
+  const to = frames.findIndex((frame) => frame.includes('__rust_begin_short_backtrace'))
+  return frames
+    .slice(from, to < 0 ? undefined : to)
+    .filter((frame) => !RUNTIME.test(frame))
+    .map(functionIn)
 }
 
 /** `db::Vector::get(int) const /src/vector.cc:7` is `db::Vector::get`. Without symbols, only the program is known. */

@@ -101,3 +101,86 @@ test('a report has no secret of the statement that it repeats', () => {
     "thread 'main' panicked at a.rs:1:2:\nno answer to CREATE SECRET s (TYPE s3, SECRET 'hunter2')\n"
   expect(reportsIn(said)[0]?.text).not.toContain('hunter2')
 })
+
+const namesIn = (log: string) => reportsIn(log).map(({ name }) => name)
+
+const RUST_FULL = `thread 'main' (7) panicked at src/parse.rs:1:99:
+bad 1
+stack backtrace:
+   0:     0x55d0c1a2b3c2 - <<std[e28293b1aa0f68bd]::sys::backtrace::BacktraceLock>::print::DisplayBacktrace as core[c1f1a4ba060b9bfa]::fmt::Display>::fmt
+   1:     0x55d0c1a2b4c2 - std[e28293b1aa0f68bd]::sys::backtrace::__rust_end_short_backtrace::<!>
+   2:     0x55d0c1a2b5c2 - core[c1f1a4ba060b9bfa]::panicking::panic_fmt
+   3:     0x55d0c1a2b6c2 - server::parse::number::h0123456789abcdef
+                               at /src/parse.rs:1:99
+   4:     0x55d0c1a2b7c2 - server::main::hfedcba9876543210
+   5:     0x55d0c1a2b8c2 - std::sys::backtrace::__rust_begin_short_backtrace::h0123456789abcdef
+   6:     0x55d0c1a2b9c2 - main
+`
+
+const CGO = `SIGSEGV: segmentation violation
+PC=0x48e3a0 m=0 sigcode=1 addr=0x0
+signal arrived during cgo execution
+
+goroutine 1 [syscall]:
+runtime.cgocall(0x48e3a0, 0xc000066f40)
+\t/go/src/runtime/cgocall.go:167 +0x4b
+main._Cfunc_execute()
+\t_cgo_gotypes.go:43 +0x3a
+`
+
+test.each([
+  ['panic in Rust in server::parse::number < server::main', RUST_FULL],
+  ['signal in Go: SIGSEGV in main._Cfunc_execute', CGO],
+  [
+    "undefined behaviour: store to misaligned address n for type 'int' in c.cc",
+    "\x1b[1mc.cc:4:124:\x1b[1m\x1b[31m runtime error: \x1b[0mstore to misaligned address 0x7ffe0a7cc141 for type 'int'",
+  ],
+  [
+    'AddressSanitizer: attempting double-free',
+    '==2==ERROR: AddressSanitizer: attempting double-free on 0x606000000020 in thread T7:',
+  ],
+  [
+    'AddressSanitizer: memcpy-param-overlap',
+    '==2==ERROR: AddressSanitizer: memcpy-param-overlap: memory ranges [0x6020,0x602a) and [0x6021, 0x602b) overlap',
+  ],
+  [
+    'stack overflow in Rust',
+    "thread 'main' (12) has overflowed its stack\nfatal runtime error: stack overflow, aborting",
+  ],
+  ['allocation failure in Rust', 'memory allocation of 1125899906842624 bytes failed'],
+  [
+    'heap corruption: free(): double free detected in tcache n',
+    'free(): double free detected in tcache 2',
+  ],
+  [
+    "termination in C++: 'std::runtime_error'",
+    "terminate called after throwing an instance of 'std::runtime_error'\n  what():  bad 12",
+  ],
+  [
+    'crash of PostgreSQL: Segmentation fault',
+    'LOG:  server process (PID 7) was terminated by signal 11: Segmentation fault',
+  ],
+  ['internal error of DuckDB: bad', `query='SELECT 1' INTERNAL Error: bad`],
+])('recognizes %s', (name, log) => {
+  expect(namesIn(log)).toEqual([name])
+})
+
+test.each(['db-1  | ', '\x1b[36mdb-1  | \x1b[0m2026-01-02T03:04:05.678Z ', '[pod/db-0/db] '])(
+  'the prefix %j does not change a report',
+  (prefix) => {
+    for (const log of [ASAN, TSAN, RUST, GO, CGO])
+      expect(reportsIn(log.replaceAll(/^/gm, prefix))).toEqual(reportsIn(log))
+  },
+)
+
+test.each([
+  "LOG:  statement: INSERT INTO t VALUES ('it''s a kernel panic: oops')",
+  'LOG:  server process (PID 7) was terminated by signal 9: Killed',
+])('ignores %s', (log) => {
+  expect(namesIn(log)).toEqual([])
+})
+
+test('a report name contains no secret', () => {
+  const [name] = namesIn("panic: CREATE SECRET s (TYPE s3, SECRET 'hunter2')")
+  expect(name).not.toContain('hunter2')
+})
