@@ -1,5 +1,6 @@
 import type { NodeAction, NodeControl } from '../../model/node-control.js'
 import type { Lab } from './lab.js'
+import { canPause } from './node-process.js'
 
 type Act = (lab: Lab, node: string) => Promise<void>
 
@@ -12,7 +13,9 @@ const ACTS: Readonly<Partial<Record<NodeAction, Act>>> = {
   continue: (lab, node) => lab.continue(node),
 }
 
-export const LAB_ACTIONS: ReadonlySet<NodeAction> = new Set(Object.keys(ACTS) as NodeAction[])
+export const LAB_ACTIONS: ReadonlySet<NodeAction> = new Set(
+  (Object.keys(ACTS) as NodeAction[]).filter((action) => canPause() || action !== 'pause'),
+)
 
 /** What clients of a run may do to the nodes of its lab. */
 export function labControl(lab: Lab): NodeControl {

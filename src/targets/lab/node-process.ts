@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
+import { UsageError } from '../../model/errors.js'
 import { libraryEnvironment } from '../duckdb/other-versions.js'
 import { Channel } from '../processes/channel.js'
 import { packageArguments, programFile } from '../processes/package-folder.js'
@@ -17,6 +18,11 @@ export interface LabOfNodes {
   confirm(from: NodeProcess): Promise<boolean>
   keep(snapshot: Snapshot): void
   ended(node: NodeProcess): void
+}
+
+/** Whether this platform can suspend a process. */
+export function canPause(): boolean {
+  return process.platform !== 'win32'
 }
 
 /** The process of one node, which may end and be started again. */
@@ -81,11 +87,16 @@ export class NodeProcess {
     this.channel?.ask(...call) ?? Promise.resolve(undefined)
 
   pause(): void {
+    if (!canPause())
+      throw new UsageError(
+        `the lab cannot pause ${this.name}, because Windows has no SIGSTOP`,
+        'kill or stop the node instead, or run goldeneye in WSL',
+      )
     this.isPaused = this.child?.kill('SIGSTOP') ?? false
   }
 
   continue(): void {
-    this.child?.kill('SIGCONT')
+    if (canPause()) this.child?.kill('SIGCONT')
     this.isPaused = false
   }
 

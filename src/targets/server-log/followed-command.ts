@@ -36,6 +36,11 @@ export class FollowedCommand {
   private ended: Promise<void> = Promise.resolve()
 
   constructor(private readonly command: string) {
+    if (process.platform === 'win32')
+      throw new UsageError(
+        '--server-log cannot run a command on Windows, because it needs /bin/sh',
+        'redirect the log to a file and pass its path, or run goldeneye in WSL',
+      )
     this.start()
   }
 
@@ -47,7 +52,7 @@ export class FollowedCommand {
     await this.close()
     throw new UsageError(
       `the command of --server-log failed: ${failure()}`,
-      'try it in a shell; it has to print the log of the server and go on, as docker logs -f NAME does',
+      'try it in a shell; it has to print the log of the server and go on, as docker logs -f --tail 0 NAME does',
     )
   }
 
@@ -91,14 +96,16 @@ export class FollowedCommand {
       if (this.oldSinceMs === undefined) this.heard.push(line)
     })
     this.ended = new Promise((resolve) => {
-      child.once('exit', (code) => {
+      const end = (reason: string) => {
         child.stdin.end()
         this.process = undefined
-        this.failure = () => clipLine(last, REASON_MAX) || `it ended with ${code ?? 'a signal'}`
+        this.failure = () => clipLine(last, REASON_MAX) || reason
         this.oldSinceMs ??= performance.now()
         resolve()
         setTimeout(() => this.isClosed || this.start(), AGAIN_MS).unref()
-      })
+      }
+      child.once('exit', (code) => end(`it ended with ${code ?? 'a signal'}`))
+      child.once('error', ({ message }) => end(message))
     })
   }
 }
