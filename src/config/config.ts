@@ -50,6 +50,7 @@ const targetSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('quack'),
     address: z.string().regex(QUACK_ADDRESS, 'must be like quack:host:port'),
+    scratch: z.string().min(1).optional(),
     password: fromEnvironment.optional(),
   }),
   z.strictObject({
@@ -59,6 +60,7 @@ const targetSchema = z.discriminatedUnion('kind', [
     password: fromEnvironment.optional(),
     profile: z.string().optional(),
     files: z.string().optional(),
+    scratch: z.string().min(1).optional(),
     wait: text.optional(),
     restart: z.string().optional(),
     log: z.string().min(1).optional(),

@@ -30,6 +30,7 @@ export interface TargetFlags {
   readonly postgresDir?: string
   readonly extensionDir?: string
   readonly unprotected?: string
+  readonly scratch?: string
   readonly wait?: string
   readonly restart?: string
   readonly serverLog?: string
@@ -49,6 +50,10 @@ export interface SideSpecs {
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory?: string
   readonly unprotected?: string
+  /** For each side, the database that the user declared disposable. */
+  readonly scratch?: Readonly<Partial<Record<'reference' | 'subject' | 'baseline', string>>>
+  /** Set by commands that do not need to know whether the server can cancel. */
+  readonly skipsCancelProbe?: boolean
   /** How long to wait for an endpoint by URL: before its first answer, and each time that it is gone. */
   readonly waitMs?: number
   readonly restart?: string
@@ -141,7 +146,24 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const restart = restartOf(flags, command, refined)
   const also = baseline ? { baseline } : {}
   const sides = { reference, subject: refined, ...also, passwords, extensionDirectory, unprotected }
-  return { ...sides, isReferenceOpen, waitMs, restart, serverLog, faults, config }
+  const scratchOf = (name = '') => {
+    const target = config.targets[name]
+    return target && 'scratch' in target ? target.scratch : undefined
+  }
+  const scratch = {
+    reference: scratchOf(referenceText),
+    subject: checkScratch(flags, refined) ?? scratchOf(subjectText),
+    baseline: scratchOf(baselineText),
+  }
+  return { ...sides, isReferenceOpen, scratch, waitMs, restart, serverLog, faults, config }
+}
+
+function checkScratch({ scratch }: TargetFlags, subject: TargetSpec): string | undefined {
+  if (scratch === undefined || isOfOthers(endpointOf(subject))) return scratch
+  throw new UsageError(
+    `--scratch is for a server that you run, and goldeneye starts ${subject.name} itself`,
+    'remove it, or give --subject a URL',
+  )
 }
 
 function serverLogOf(
@@ -329,6 +351,7 @@ export function targetFlags(flags: TargetFlags, config?: Config): readonly strin
     extensionDir: flagOr(flags.extensionDir, 'extension-dir'),
     postgresDir: flagOr(flags.postgresDir, 'postgres-dir'),
     unprotected,
+    scratch: flags.scratch,
     serverLog: flagOr(flags.serverLog, 'server-log'),
     config: flags.config,
   }).map(withoutPassword)

@@ -1,7 +1,7 @@
 import { constants } from 'node:fs'
 import { chmod, copyFile, mkdir, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
-import { homedir } from 'node:os'
 import { basename, dirname, join, parse, relative, resolve } from 'node:path'
+import { homeDirectory } from '../files/home-directory.js'
 import { UsageError } from '../model/errors.js'
 import { whyNotWritten } from '../model/not-written.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
@@ -21,7 +21,7 @@ export async function withCopies(
   let text = ''
   let from = 0
   for (const { path, start, end, kind } of paths) {
-    const original = resolve(path.replace(/^~(?=\/)/, homedir()))
+    const original = resolve(path.replace(/^~(?=\/)/, homeDirectory()))
     const files = await matching(kind === 'folder' ? join(original, '*') : original)
     if (files.length === 0) continue
     const logs = kind === 'database' ? await matching(`${original}.wal`) : []

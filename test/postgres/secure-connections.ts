@@ -81,7 +81,7 @@ export function secureConnections(postgres: Postgres): void {
     )
   })
 
-  test('a cancel request goes over TLS, too', async () => {
+  test('a statement of a TLS session can be cancelled', async () => {
     const target = await openTarget(postgres, { endpoints: [{ ...sealed, sslMode: 'require' }] })
     const session = await target.open('any', { schema: 'goldeneye_x' })
     const { outcomes } = await session.send(

@@ -125,6 +125,8 @@ export const TARGETS: Flags = {
   '--postgres-dir <folder>':
     'the folder with bin/ of the PostgreSQL that is started (default: the newest that is found)',
   ...EXTENSIONS,
+  '--scratch <database>':
+    "declare the subject's database disposable: allows a DuckLake, and DDL that can break WAL replay of a DuckDB file",
   '--unprotected <database>':
     'send statements as they are written, also to tables that goldeneye did not make; names the database of the subject',
   '--server-log <file>':

@@ -12,6 +12,7 @@ export function containmentRules(specs: SideSpecs): ContainmentRules {
   return {
     isOwnServer,
     functions: isOwnServer ? undefined : new FunctionCatalog(),
+    traits: isOwnServer ? undefined : new Set(),
     hasFiles: sides.every(hasFiles),
     isOff: specs.unprotected !== undefined,
   }

@@ -1,7 +1,7 @@
-import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { compareVersions } from '../../cases/known-conditions.js'
 import type { Perturbation, TargetSpec } from '../../config/target-spec.js'
+import { homeDirectory } from '../../files/home-directory.js'
 import type { ReferenceVariant } from '../../findings/attribution/reference-stability.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
@@ -101,7 +101,7 @@ export async function libraryFor(
 }
 
 export function versionsFolder(): string {
-  const caches = process.env.XDG_CACHE_HOME || join(homedir(), '.cache')
+  const caches = process.env.XDG_CACHE_HOME || join(homeDirectory(), '.cache')
   return join(caches, 'goldeneye', 'duckdb')
 }
 

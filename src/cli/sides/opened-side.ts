@@ -31,6 +31,9 @@ export interface SideEnvironment {
   readonly secrets: SecretSource
   readonly containment: ContainmentRules
   readonly unprotected: string | undefined
+  /** The database of this side that the user declared disposable. */
+  readonly scratch?: string
+  readonly skipsCancelProbe?: boolean
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory: string | undefined
   /** Set for an endpoint that goldeneye has started: where it finds copies of the user's files. */
@@ -42,6 +45,8 @@ export interface SideEnvironment {
   /** Called as soon as something is open, with the function that closes it. */
   readonly onOpened: (close: () => Promise<void>) => void
   readonly onIncident: (incident: TargetIncident) => void
+  /** Reports something that the user must act on, even with --quiet. */
+  readonly onWarning: (warning: string) => void
   /** Does work for which the time of the run stands still, such as a download. */
   readonly untimed: <T>(work: () => Promise<T>) => Promise<T>
   /** What to do about an endpoint besides recording its answers, for example when it stops answering. */

@@ -1,5 +1,5 @@
-import { homedir } from 'node:os'
 import { join } from 'node:path'
+import { homeDirectory } from '../../files/home-directory.js'
 import { forgetRun, markRun, type RunState, runState } from '../../targets/processes/run-marks.js'
 import { clock, THIS_RUN } from '../surroundings.js'
 
@@ -24,6 +24,6 @@ export function runNamed(run: string): RunState {
 
 /** In the user's home and not in the working directory, because `clean` may be called in another one than `run`. */
 function runsFolder(): string {
-  const state = process.env.XDG_STATE_HOME || join(homedir(), '.local', 'state')
+  const state = process.env.XDG_STATE_HOME || join(homeDirectory(), '.local', 'state')
   return join(state, 'goldeneye', 'runs')
 }

@@ -1,7 +1,8 @@
-import { homedir, userInfo } from 'node:os'
+import { userInfo } from 'node:os'
 import { resolve } from 'node:path'
 import { urlMutantNamed } from '../../config/mutant.js'
 import type { TargetSpec } from '../../config/target-spec.js'
+import { homeDirectory } from '../../files/home-directory.js'
 import type { Profile } from '../../model/profile.js'
 import { shellWord } from '../../model/shell-word.js'
 import type { FilesDirectory } from '../../targets/binder.js'
@@ -51,7 +52,7 @@ export async function openPgSide(
   const shared = filesOf(spec)
   const files = shared && { ...shared, copies: around.copies }
   const open = async (asked: Profile | string, check?: EndpointCheck): Promise<PgTarget> => {
-    const { secrets, containment, usage, control } = around
+    const { secrets, containment, usage, control, scratch, skipsCancelProbe } = around
     const probeName = nextScope().schema
     const common = {
       name: spec.name,
@@ -63,12 +64,13 @@ export async function openPgSide(
       usage,
       control,
     }
-    const options = { ...common, profile: asked, check }
+    const options = { ...common, profile: asked, check, scratch, skipsCancelProbe }
     const end = begin()
     try {
       const target = await openPgTarget(options)
       around.onOpened(async () => {
         await target.close()
+        for (const warning of target.warnings) around.onWarning(warning)
         end({ isClean: target.leftovers.length === 0 })
       })
       return target
@@ -112,7 +114,7 @@ export function endpointsOf(
   const password = around.passwords.get(spec)
   const surroundings: ConnectionDefaults = {
     environment: process.env,
-    home: homedir(),
+    home: homeDirectory(),
     systemUser: systemUser(),
     onWarning: sayOnce,
   }

@@ -24,11 +24,13 @@ export async function openQuackSide(spec: QuackSpec, around: SideEnvironment): P
       const target = await openQuackTarget({
         ...{ name, label, directory, extensionDirectory, secrets, containment, unprotected },
         place,
+        scratch: around.scratch,
         probe: nextScope(),
         onReplaced: (death) => tellReplaced(label, death, around.onIncident),
       })
       around.onOpened(async () => {
         await target.close()
+        for (const warning of target.warnings) around.onWarning(warning)
         end({ isClean: target.leftovers.length === 0 })
       })
       return target
@@ -47,7 +49,8 @@ type Secrets = Pick<SideEnvironment, 'passwords' | 'onSecret'>
 
 /** Throws UsageError where nobody said the token. */
 function placeOf(spec: QuackSpec, { passwords, onSecret }: Secrets): QuackPlace {
-  const { name, address } = spec
+  const { name } = spec
+  const [address = '', sslMode] = spec.address.split(/\?sslmode=/i)
   const token = passwords.get(spec) ?? process.env[TOKEN]?.trim()
   if (!token)
     throw new UsageError(
@@ -55,7 +58,7 @@ function placeOf(spec: QuackSpec, { passwords, onSecret }: Secrets): QuackPlace 
       `export ${TOKEN}, or name another variable in the config file: "password": {"env": "..."}`,
     )
   onSecret(token)
-  return { address, token }
+  return { address, token, usesTls: sslMode ? sslMode.toLowerCase() === 'require' : undefined }
 }
 
 /** What goldeneye has made on the server. Throws UsageError as `openQuackSide` does. */

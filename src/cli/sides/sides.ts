@@ -16,6 +16,7 @@ import {
   readEndpointSettings,
 } from '../../trial/endpoint-settings.js'
 import type { Sides } from '../../trial/trial.js'
+import { noteLine } from '../output/lines.js'
 import { nextScope } from '../surroundings.js'
 import { containmentRules } from './containment-rules.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
@@ -108,6 +109,8 @@ class Opener {
   readonly restarter: Restarter | undefined
   disturbances = 0
   private readonly closers: (() => Promise<void>)[] = []
+  /** A set, because every lane reports the same warning. */
+  private readonly warnings = new Set<string>()
   private readonly folder = ownFolder('goldeneye-')
   private perturbed: readonly ReferenceVariant[] | undefined
   /** As the user named it, until the subject has said which DuckDB it runs. */
@@ -195,6 +198,9 @@ class Opener {
       secrets: givenSecret,
       containment: this.containment,
       unprotected: role === 'subject' ? this.specs.unprotected : undefined,
+      scratch: role === 'own-version' ? undefined : this.specs.scratch?.[role],
+      skipsCancelProbe: this.specs.skipsCancelProbe,
+      onWarning: (warning) => this.warnings.add(warning),
       passwords: this.specs.passwords,
       faults: role === 'subject' ? this.specs.faults : undefined,
       extensionDirectory: this.specs.extensionDirectory,
@@ -270,6 +276,8 @@ class Opener {
     for (const close of this.closers.splice(0).reverse())
       await close().catch((error: unknown) => failures.push(error))
     await this.folder.close()
+    for (const warning of this.warnings) noteLine(warning)
+    this.warnings.clear()
     if (failures.length > 0) throw failures[0]
   }
 }

@@ -7,8 +7,16 @@ import { moveOf, type TokenEdits } from './default-place.js'
 import { withOwnFiles } from './files.js'
 import { FunctionCatalog } from './functions.js'
 import { mapName } from './map-names.js'
+import { usesSessionState } from './pooled-state.js'
 import type { SessionNamespace } from './session-place.js'
 import { kindRefusal } from './statement-kinds.js'
+import { type SentName, WalReplayGuard } from './wal-replay.js'
+
+/**
+ * A property of a server that makes more statements unsafe. `duckdb-file`: its database is a DuckDB file that must
+ * survive a crash. `transaction-pool`: other clients get its connections between transactions.
+ */
+export type ServerTrait = 'duckdb-file' | 'transaction-pool' | 'postgres'
 
 /** What statements of a plan may do outside of their case's schemas. The same for reference and subject. */
 export interface ContainmentRules {
@@ -18,6 +26,8 @@ export interface ContainmentRules {
   readonly hasFiles: boolean
   /** The functions that may be called on a server that others use. */
   readonly functions?: FunctionCatalog
+  /** Each server adds its traits when it is opened. All sides share the set, so they skip the same statements. */
+  readonly traits?: Set<ServerTrait>
   /** Statements are sent as written, whatever they change. Only for a database that the user has named for this. */
   readonly isOff?: boolean
 }
@@ -47,6 +57,7 @@ export class Containment {
   /** The database that has the schemas of the case; undefined where the server has not said it. */
   homeDatabase: string | undefined = 'memory'
   private readonly names = new CaseNames()
+  private readonly wal = new WalReplayGuard()
 
   constructor(
     private readonly reader: StatementReader,
@@ -89,7 +100,7 @@ export class Containment {
 
   /** Names the flag that allows what is refused. */
   private withFlag({ because }: ContainmentRefusal): ContainmentRefusal {
-    const isNamed = this.rules.isOwnServer || because.includes('--')
+    const isNamed = this.rules.isOwnServer || because.includes('--') || because === POOLED
     return refuse(isNamed ? because : `${because} (--unprotected <database> allows it)`)
   }
 
@@ -99,6 +110,8 @@ export class Containment {
     { temporarySchema, keepsBare }: StatementNaming,
   ): StatementEdits | ContainmentRefusal {
     if (!facts) return unread(tokens, session)
+    const { traits } = this.rules
+    if (traits?.has('transaction-pool') && usesSessionState(tokens, facts)) return refuse(POOLED)
     const edits: TokenEdits = new Map()
     let to = session.at
     for (const statement of facts.statements) {
@@ -117,6 +130,7 @@ export class Containment {
     for (const name of facts.names) this.learn(name, tokens)
     const bareEdits: TokenEdits = new Map(edits)
     const place = { names: this.names, session, temporarySchema, keepsUnqualified: false }
+    const sent: SentName[] = []
     for (const name of facts.names) {
       if (edits.has(name.start)) continue
       const mapped = mapName(name, tokens, place)
@@ -125,8 +139,17 @@ export class Containment {
       if (name.kind === 'table' && name.use === 'creates')
         this.learnTable(name, tokens, mapped.text)
       replace(edits, name, mapped.text)
+      sent.push({ name, text: mapped.text })
       if (keepsBare)
         replace(bareEdits, name, mapName(name, tokens, { ...place, keepsUnqualified: true }).text)
+    }
+    if (traits?.has('duckdb-file')) {
+      const because = this.wal.check(
+        facts.statements.map(({ rule }) => rule),
+        tokens,
+        sent,
+      )
+      if (because !== undefined) return refuse(because)
     }
     const changes = facts.names.some(({ use }) => use !== 'reads')
     return {
@@ -195,6 +218,8 @@ interface StatementEdits {
 function refuse(because: string): ContainmentRefusal {
   return { kind: 'refuse', because }
 }
+
+const POOLED = 'it uses session state, which a pooler in transaction mode shares with other clients'
 
 const NONE = new FunctionCatalog()
 

@@ -4,9 +4,9 @@ import { stringValue } from '../../sql/string-value.js'
 
 /** Settings of DuckDB that SET changes for the session alone. */
 const DUCKDB = `calendar timezone schema search_path
-  arrow_output_version asof_loop_join_threshold binary_as_string custom_profiling_settings debug_asof_iejoin
-  debug_force_external debug_force_no_cross_product debug_physical_table_scan_execution_strategy debug_verify_vector
-  debug_window_mode deprecated_using_key_syntax disable_parquet_prefetching disable_timestamptz_casts
+  asof_loop_join_threshold binary_as_string custom_profiling_settings debug_asof_iejoin
+  debug_force_external debug_force_no_cross_product
+  deprecated_using_key_syntax disable_parquet_prefetching disable_timestamptz_casts
   dynamic_or_filter_threshold enable_caching_operators enable_geoparquet_conversion enable_profiling
   enable_progress_bar enable_progress_bar_print errors_as_json explain_output file_search_path
   ieee_floating_point_ops ignore_unknown_crs integer_division lambda_syntax late_materialization_max_rows
@@ -19,7 +19,8 @@ const DUCKDB = `calendar timezone schema search_path
 /** Settings that a plain SET changes for everybody on DuckDB, and SET SESSION for the session alone. */
 const WITH_SCOPE = new Set(
   `default_collation default_null_order default_order null_order old_implicit_casting preserve_insertion_order
-  produce_arrow_string_view write_buffer_row_group_count`.split(/\s+/),
+  produce_arrow_string_view write_buffer_row_group_count arrow_output_version debug_verify_vector debug_window_mode
+  debug_physical_table_scan_execution_strategy`.split(/\s+/),
 )
 
 /** Settings that clients of PostgreSQL make. There, SET never reaches beyond the session. */

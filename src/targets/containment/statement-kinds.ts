@@ -63,13 +63,15 @@ export function kindRefusal(
   { rule, start, end }: StatementNode,
   tokens: readonly Token[],
   { names }: StatementFacts,
-  { isOwnServer }: ContainmentRules,
+  { isOwnServer, traits }: ContainmentRules,
 ): string | undefined {
   const because = LEAVES_FOR_GOOD[rule]?.(tokens.slice(start, start + 5))
   if (because !== undefined) return because
   const check = STATEMENT_KINDS[rule]
   if (!check) return `nobody knows what ${rule} changes`
   if (isOwnServer || check === 'sent') return undefined
+  if (rule === 'CheckpointStatement' && traits?.has('postgres'))
+    return 'CHECKPOINT affects the whole PostgreSQL cluster'
   const within = names.filter((name) => name.start >= start && name.end <= end)
   return check(tokens.slice(start, end), within)
 }

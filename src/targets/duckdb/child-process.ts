@@ -1,6 +1,6 @@
 import { fork, type ChildProcess as NodeProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
-import { homedir } from 'node:os'
+import { homeDirectory } from '../../files/home-directory.js'
 import type { Outcome } from '../../model/outcome.js'
 import { Channel } from '../processes/channel.js'
 import { packageArguments, programFile } from '../processes/package-folder.js'
@@ -49,7 +49,7 @@ export class DuckDBChild {
       env: {
         UV_THREADPOOL_SIZE: String(THREAD_POOL_SIZE),
         TZ: 'UTC',
-        HOME: homedir(),
+        HOME: homeDirectory(),
         ...environment,
       },
       stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],

@@ -1,63 +1,74 @@
 import { isSuccess, type Outcome, type Reply } from '../../model/outcome.js'
-import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import { askUntil } from './agreement.js'
+import { reasonOf } from './pg-node.js'
 
 type Query = (sql: string) => Promise<Outcome>
 
-/**
- * DuckDB 1.5 cannot open a file again whose log ends with one of these: a type in a new schema, a column whose default
- * or change of type calls a function, a dropped schema with an altered table. So a checkpoint follows each at once.
- */
-const RISKY: ReadonlySet<string> = new Set(['ALTER TABLE', 'CREATE TYPE'])
+/** The kinds of statements that have forms which break WAL replay (containment/wal-replay.ts). */
+const RISKY: ReadonlySet<string> = new Set(['ALTER TABLE', 'CREATE TYPE', 'COMMENT'])
 
-/** Keeps the statements of one case out of the write-ahead log of a file that belongs to others. */
+/**
+ * Moves the schema changes of one case out of the write-ahead log of a DuckDB file. This shortens the danger from
+ * statements that the user has allowed, and from forms that the guard does not know.
+ */
 export class Checkpoints {
-  /** Whether the case has executed such a statement. */
+  /** Whether the case may have executed such a statement. */
   isRisky = false
   private isOwed = false
-  private isFile: Promise<boolean> | undefined
 
-  constructor(private readonly query: Query) {}
+  constructor(private readonly checkpointer: () => Promise<Checkpointer>) {}
 
-  /** A checkpoint that is due follows as soon as no transaction is open, before anything else is sent. */
+  /** A checkpoint that is due follows as soon as the session has no open transaction. */
   async after(sql: string, { outcomes, status }: Reply): Promise<void> {
     const kinds = splitStatements(sql).map(({ text }) => statementKind(text))
-    const isNew = kinds.some((kind) => RISKY.has(kind)) && outcomes.some(isSuccess)
+    const isNew =
+      kinds.some((kind) => RISKY.has(kind)) && outcomes.some(({ kind }) => kind !== 'error')
     if (isNew) this.isRisky = true
     // Some endpoints never report that a transaction is open, so a checkpoint follows each later COMMIT, too.
     if (isNew || (this.isRisky && kinds.includes('COMMIT'))) this.isOwed = true
     if (!this.isOwed || status !== 'I') return
     this.isOwed = false
-    this.isFile ??= isInFile(this.query)
-    if (await this.isFile) await this.query('CHECKPOINT')
+    await (await this.checkpointer()).attempt()
+  }
+
+  /** Call after the case's schemas were dropped. Also retries a checkpoint that failed in an earlier case. */
+  async afterCleanup(): Promise<void> {
+    const checkpointer = await this.checkpointer()
+    if (this.isRisky || checkpointer.isBlocked) await checkpointer.attempt()
   }
 }
 
-/** A database in memory has no log, and its checkpoint may wait for readers. */
-async function isInFile(query: Query): Promise<boolean> {
-  const found = await query(
-    "SELECT database_name FROM duckdb_databases() WHERE NOT internal AND path <> ''",
-  )
-  return found.kind === 'rows' && found.rows.length > 0
-}
+const RETRY_WAITS_MS = [50, 150, 400, 1000]
 
-/** Writes the write-ahead log into the database file, where there is one. */
-export async function checkpoint(query: Query): Promise<void> {
-  if (await isInFile(query)) await query('CHECKPOINT')
-}
+/** Sends the checkpoints of one server, and remembers a failure until a later checkpoint succeeds. */
+export class Checkpointer {
+  private failure: Outcome | undefined
 
-/** DROP SCHEMA would leave the blocks of altered tables in the file. Tables that others refer to take another round. */
-export async function dropTablesOf(schema: string, query: Query): Promise<void> {
-  const tables = `SELECT database_name, table_name FROM duckdb_tables() WHERE schema_name = ${quoteString(schema)}`
-  for (;;) {
-    const found = await query(tables)
-    if (found.kind !== 'rows') return
-    let dropped = 0
-    for (const [database, table] of found.rows) {
-      const name = [database, schema, table].map((part) => quoteIdentifier(part ?? '')).join('.')
-      if (isSuccess(await query(`DROP TABLE ${name}`))) dropped += 1
-    }
-    if (dropped === 0 || dropped === found.rows.length) return
+  constructor(private readonly query: Query) {}
+
+  /** Whether the server rejected the last checkpoint. A timeout is too expensive to retry after every case. */
+  get isBlocked(): boolean {
+    return this.failure?.kind === 'error'
+  }
+
+  async attempt(): Promise<void> {
+    const outcome = await this.query('CHECKPOINT')
+    this.failure = isSuccess(outcome) ? undefined : outcome
+  }
+
+  /** Retries a failed checkpoint. Returns a warning if it still fails. */
+  async finish(address: string): Promise<string | undefined> {
+    if (this.failure)
+      await askUntil(
+        () => this.attempt(),
+        () => !this.isBlocked,
+        RETRY_WAITS_MS,
+      )
+    if (!this.failure) return undefined
+    // DuckDB goes on to suggest FORCE CHECKPOINT, which would block other clients.
+    const [reason] = reasonOf(this.failure).split(/\.\s|\n/)
+    return `warning: CHECKPOINT failed on ${address} (${reason}), so goldeneye's schema changes are still in the write-ahead log; run CHECKPOINT there when no transaction is open`
   }
 }

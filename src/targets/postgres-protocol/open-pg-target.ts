@@ -1,4 +1,4 @@
-import { assert } from '../../model/errors.js'
+import { assert, UsageError } from '../../model/errors.js'
 import type { ContainmentRules } from '../containment/containment.js'
 import { FunctionCatalog } from '../containment/functions.js'
 import { statementReader } from '../containment/reader.js'
@@ -6,10 +6,11 @@ import { firstCell } from '../first-cell.js'
 import { OWN_PREFIX } from '../own-names.js'
 import { generic } from '../profile/generic.js'
 import { profileNamed } from '../profile/named.js'
-import { type CheckedEndpoint, checkEndpoint } from './check-endpoint.js'
+import { type CheckedEndpoint, checkEndpoint, findCatalogsOn } from './check-endpoint.js'
 import { dropLeftovers } from './cleanup/leftovers.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
+import { type Deployment, findTraits, needsCheckpoints, restrictProfile } from './deployment.js'
 import { duckdbWithin } from './duckdb-within.js'
 import { PgNode } from './pg-node.js'
 import { CANCEL_GRACE_MS, PgTarget, type PgTargetOptions } from './pg-target.js'
@@ -32,10 +33,15 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const version = firstCell(await leader.query('SELECT version()')) ?? 'unknown'
     const name = options.probeName ?? `${OWN_PREFIX}probe_${process.pid}`
     const { check, files } = options
-    const known = { nodes, leader, name, tables: base.tables }
+    const containment = rulesOf(options)
+    const deployment = await findDeployment(nodes, leader, { ...options, containment })
+    const known = { ...deployment, nodes, leader, name, tables: base.tables }
     const checked: CheckedEndpoint = check ? await checkEndpoint(check, known) : known
     const { tables, noSchema } = checked
-    const found = isUnknown ? await probeNode(leader, { name, files }, base) : profile
+    const skipsCancel = options.skipsCancelProbe || deployment.isPooled
+    const probed = isUnknown ? await probeNode(leader, { name, files, skipsCancel }, base) : profile
+    const found = restrictProfile(probed, deployment)
+    for (const trait of findTraits(deployment, found)) containment.traits?.add(trait)
     const able = noSchema === undefined ? found : without(found, 'schemas')
     // An error does not prove that nothing was created: a server may fail only when it describes the result.
     const left = able.capabilities.has('schemas')
@@ -45,17 +51,39 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const reader = await statementReader()
     const ask = (sql: string) => leader.query(sql)
     const duckdb = await duckdbWithin(ask, { said: version, profile: found })
-    const containment = rulesOf(options)
     await containment.functions?.learnFrom(ask, reader)
     const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }
-    return new PgTarget({ ...options, ...seen, isCreated, reported: first?.reported }, nodes)
+    const isInFile = !containment.isOwnServer && needsCheckpoints(deployment)
+    return new PgTarget(
+      { ...options, ...seen, isCreated, isInFile, reported: first?.reported },
+      nodes,
+    )
   } catch (error) {
     await Promise.all(nodes.map((node) => node.close()))
     throw error instanceof ConnectFailure ? error.asUsageError() : error
   }
 }
 
+async function findDeployment(
+  nodes: readonly PgNode[],
+  leader: PgNode,
+  { containment, scratch }: PgTargetOptions,
+): Promise<Deployment> {
+  const pooled = nodes.find(({ isPooled }) => isPooled)
+  if (pooled && containment?.isOff)
+    throw new UsageError(
+      `${pooled.address} is a connection pooler in transaction mode, where --unprotected would pass session state to other clients.`,
+      'Connect to the server directly, or remove --unprotected.',
+    )
+  return { catalogs: await findCatalogsOn(leader), scratch, isPooled: pooled !== undefined }
+}
+
 function rulesOf({ containment, files }: PgTargetOptions): ContainmentRules {
   if (containment) return containment
-  return { isOwnServer: false, hasFiles: files !== undefined, functions: new FunctionCatalog() }
+  return {
+    isOwnServer: false,
+    hasFiles: files !== undefined,
+    functions: new FunctionCatalog(),
+    traits: new Set(),
+  }
 }

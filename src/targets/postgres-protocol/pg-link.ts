@@ -1,22 +1,21 @@
-import { serialize } from 'pg-protocol/dist/serializer.js'
 import { lateAnswer, type Outcome, type Unknown } from '../../model/outcome.js'
 import { withoutSecret } from '../../model/secret.js'
 import { splitStatements } from '../../sql/split.js'
-import { ConnectFailure } from './connection/connect-failure.js'
-import { hangUp } from './connection/limits.js'
-import type { CancelKey } from './connection/log-in.js'
+import { requestCancel } from './connection/cancel.js'
 import { withoutPassword } from './connection/repeated-password.js'
 import { keepingPortal, scriptOf, type WireReply, type WireStatement } from './connection/script.js'
 import { openFitting } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
-import { openTransport } from './connection/transport.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 import { TransactionWatch } from './transaction-watch.js'
+
+export { requestCancel }
 
 /** The timers of one statement, and the cancel requests that they have sent. Whoever makes it must stop it. */
 class StatementTimers {
   private readonly timers: NodeJS.Timeout[] = []
   private readonly requests: Promise<void>[] = []
+  private isStopped = false
 
   constructor(private readonly requestCancel: () => Promise<void>) {}
 
@@ -28,21 +27,25 @@ class StatementTimers {
     this.requests.push(this.requestCancel())
   }
 
-  /** Cancels repeatedly, because PostgreSQL ignores a request that comes between two messages. */
-  cancelEvery(intervalMs: number): void {
-    this.cancel()
-    this.after(intervalMs, () => this.cancelEvery(intervalMs))
+  /** Repeats the request after each wait, because PostgreSQL ignores one that comes between two messages. */
+  cancelAndRetry([waitMs, ...later]: readonly number[]): void {
+    const request = this.requestCancel().then(() => {
+      if (waitMs !== undefined && !this.isStopped)
+        this.after(waitMs, () => this.cancelAndRetry(later))
+    })
+    this.requests.push(request)
   }
 
   /** Waits for the cancel requests, so that none hits the next statement. A closed connection has no next statement. */
   async stop(isConnected: boolean): Promise<void> {
+    this.isStopped = true
     for (const timer of this.timers) clearTimeout(timer)
     if (isConnected && this.requests.length > 0) await Promise.all(this.requests)
   }
 }
 
 /** Milliseconds after which a cancel that a plan wants is requested again. */
-const CANCEL_AGAIN_MS = 500
+const CANCEL_AGAIN_MS = [500, 2000]
 /** An answer that keeps coming may take this many time limits. Then it is one without end. */
 const LIMITS_MAX = 10
 /** How often an answer is checked for new rows within one time limit. */
@@ -68,6 +71,8 @@ export class PgLink {
   /** One statement at a time: when the connection dies, only one is lost, and those that wait are not sent. */
   private last: Promise<unknown> = Promise.resolve()
   readonly transaction = new TransactionWatch()
+  /** Set behind a pooler in session mode, which may be configured not to reset connections. */
+  discardsOnClose = false
 
   private constructor(
     private readonly settings: ConnectionSettings,
@@ -81,6 +86,11 @@ export class PgLink {
 
   get death(): string | undefined {
     return this.started.connection.death
+  }
+
+  /** The process id in the cancel key. */
+  get processId(): number | undefined {
+    return this.started.key?.processId
   }
 
   get reported(): ReadonlyMap<string, string> {
@@ -128,7 +138,7 @@ export class PgLink {
     limits.signal?.addEventListener('abort', tooLate, { once: true })
     const cancelAfterMs = statement.wire?.cancelAfterMs
     if (cancelAfterMs !== undefined)
-      timers.after(cancelAfterMs, () => timers.cancelEvery(CANCEL_AGAIN_MS))
+      timers.after(cancelAfterMs, () => timers.cancelAndRetry(CANCEL_AGAIN_MS))
     const sent = this.transaction.isOpen ? statement : keepingPortal(statement)
     const reply = await this.started.connection.ask(scriptOf(sent))
     limits.signal?.removeEventListener('abort', tooLate)
@@ -162,7 +172,11 @@ export class PgLink {
   }
 
   async close(): Promise<void> {
-    await this.started.connection.close()
+    const { connection } = this.started
+    // A pooler does not reuse a connection that is left in a statement or a transaction.
+    if (this.discardsOnClose && connection.isIdle && !this.transaction.isOpen)
+      await this.query('DISCARD ALL', DISCARD_LIMITS)
+    await connection.close()
   }
 
   /** Returns when the endpoint is done with the request, so that it cannot hit the next statement. */
@@ -171,6 +185,8 @@ export class PgLink {
     if (key) await requestCancel(this.settings, key, isTls)
   }
 }
+
+const DISCARD_LIMITS: RunLimits = { timeoutMs: 5000, cancelGraceMs: 1000 }
 
 const NOT_SENT: WireReply = {
   outcomes: [
@@ -187,24 +203,4 @@ function refused(message: string): WireReply {
 function cancelled(reply: WireReply, late: Unknown): WireReply {
   const outcome = { ...late, detail: `${late.detail}; cancelled` }
   return { ...reply, outcomes: [...reply.outcomes.slice(0, -1), outcome] }
-}
-
-const CANCEL_TIMEOUT_MS = 2000
-
-/** Asks on a separate connection. Only the session shows whether it was cancelled, so no failure is reported. */
-export async function requestCancel(
-  settings: ConnectionSettings,
-  key: CancelKey,
-  isTls: boolean,
-): Promise<void> {
-  try {
-    // Statements have to be cancelled even when the time of the run is over, so its signal does not count here.
-    const reached = { ...settings, over: undefined }
-    const encryption = isTls ? 'tls' : 'plain'
-    const { socket } = await openTransport(reached, encryption, CANCEL_TIMEOUT_MS)
-    // The server closes the connection when it has taken the request.
-    await hangUp(socket, serialize.cancel(key.processId, key.secretKey), CANCEL_TIMEOUT_MS)
-  } catch (error) {
-    if (!(error instanceof ConnectFailure)) throw error
-  }
 }

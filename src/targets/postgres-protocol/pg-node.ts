@@ -7,6 +7,7 @@ import { knock } from './connection/knock.js'
 import { openingsOf } from './connection/openings.js'
 import { crashOfDatabase, earlierCrashIn } from './invalidated.js'
 import { PgLink, type RunLimits } from './pg-link.js'
+import { addPoolerStartup, detectPooler, type Pooler } from './pooler.js'
 import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
 import {
   forgetSettings,
@@ -48,6 +49,11 @@ export class PgNode {
   private readonly closing = new AbortController()
   /** Set while nodes are made to fail, when a missing answer is no news. */
   mayFail = false
+  /** Known after the first connection. */
+  pooler: Pooler | undefined
+  private detection: Promise<Pooler | undefined> | undefined
+  /** Set while the server rejects this client's connections as a penalty. */
+  ban: ConnectFailure | undefined
 
   constructor(
     readonly settings: ConnectionSettings,
@@ -86,13 +92,19 @@ export class PgNode {
     return this.isNarrow_
   }
 
+  /** Whether other clients get the server connection after each transaction, so that nothing may be set on it. */
+  get isPooled(): boolean {
+    return this.pooler?.mode === 'transaction'
+  }
+
   /** Opens a new connection and sends the profile's set-up statements. Throws ConnectFailure. */
   async connect(startup?: ConnectionSettings['startup']): Promise<PgLink> {
     await this.endLeft()
     try {
       return this.noted(await this.connectBesideOwn(startup))
     } catch (error) {
-      if (!isFull(error)) await this.leave()
+      // During a ban, only a connection that is already open can clean up.
+      if (!isFull(error) && !this.ban) await this.leave()
       throw error
     }
   }
@@ -100,7 +112,8 @@ export class PgNode {
   private async connectBesideOwn(startup: ConnectionSettings['startup']): Promise<PgLink> {
     const isBeside = this.link !== undefined && this.link.death === undefined
     if (!isBeside) {
-      const link = await this.opened({ startup })
+      const link = await this.openDetected(startup)
+      if (this.isPooled) return link
       await noteSettings(this, (sql) => this.askFirst(link, sql, BESIDE_TIMEOUT_MS))
       // A server may close the connection at a function that it does not have.
       return this.setUp(link.death === undefined ? link : await this.opened({ startup }))
@@ -117,10 +130,36 @@ export class PgNode {
     return this.setUp(await this.opened({ startup }))
   }
 
+  /** Looks for a pooler on the first connection, before anything is set there. */
+  private async openDetected(startup: ConnectionSettings['startup']): Promise<PgLink> {
+    const link = await this.opened({ startup })
+    this.detection ??= detectPooler(link, this.settings)
+    this.pooler = await this.detection.catch(async (error: unknown) => {
+      await link.close()
+      throw error
+    })
+    return link.death === undefined ? link : this.opened({ startup })
+  }
+
+  private async openLink(settings: ConnectionSettings): Promise<PgLink> {
+    try {
+      // A pooler rejects most of the startup parameters that drivers send.
+      const plain = this.pooler ? { ...settings, startup: undefined } : settings
+      const link = await PgLink.open(addPoolerStartup(plain, this.pooler))
+      link.discardsOnClose = this.pooler?.mode === 'session'
+      this.ban = undefined
+      return link
+    } catch (error) {
+      this.ban = error instanceof ConnectFailure && error.obstacle === 'banned' ? error : undefined
+      throw error
+    }
+  }
+
   /** One attempt to connect, whatever happened to earlier ones. Gives the answer where the set-up is refused. */
   async attempt(onConnected: () => void): Promise<PgLink | Outcome> {
-    const link = this.noted(await PgLink.open(this.settings))
+    const link = this.noted(await this.openLink(this.settings))
     onConnected()
+    if (this.isPooled) return link
     for (const setup of this.profile.sessionSetup) {
       const outcome = await link.query(setup, this.limits)
       if (isSuccess(outcome)) continue
@@ -172,7 +211,7 @@ export class PgNode {
     const signals = [this.closing.signal, ...(over ? [over] : [])]
     const over_ = AbortSignal.any(signals)
     const settings = { ...this.settings, startup, connectTimeoutMs, over: over_ }
-    return openingsOf(this.settings).open(() => PgLink.open(settings))
+    return openingsOf(this.settings).open(() => this.openLink(settings))
   }
 
   /** An endpoint that still listens only refuses to answer; one that is gone was ended by this statement. */
@@ -182,6 +221,7 @@ export class PgNode {
   }
 
   private async setUp(link: PgLink): Promise<PgLink> {
+    if (this.isPooled) return link
     // An error is ignored: without this setting, times are compared in the endpoint's own time zone.
     const answer = await this.askFirst(link, SET_ZONE)
     if (answer.kind === 'unknown' || answer.kind === 'violation') {

@@ -9,6 +9,7 @@ import type { ContainedStatement, Containment } from '../containment/containment
 import { SessionGuard } from '../containment/session-guard.js'
 import type { Checkpoints } from './checkpoints.js'
 import type { PreparedName, WireReply, WireStatement } from './connection/script.js'
+import type { GlobalSettings } from './global-settings.js'
 import { crashOfDatabase } from './invalidated.js'
 import { castParameters, wireParameter } from './parameter-oids.js'
 import type { PgLink } from './pg-link.js'
@@ -25,6 +26,10 @@ export interface PgSessionHost {
   readonly cancelGraceMs: number
   /** Set where the endpoint's database may be a file that belongs to others. */
   readonly checkpoints?: Checkpoints
+  /** Set on a server that goldeneye started, where a case may change global settings. */
+  readonly globals?: GlobalSettings
+  /** Each transaction may run on a different server connection, which other clients use too. */
+  readonly isPooled?: boolean
   readonly onClose: () => void
   /** Only called when somebody asks for it: a storm opens thousands of sessions. */
   readonly shell?: () => Shell
@@ -101,6 +106,7 @@ export class PgSession implements Session {
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     if (this.host.hasNoPlace && contained.sql.includes(HOME)) return this.guard.refusal(NO_PLACE)
     const text = await binder.withCopies(await this.textFor(contained, limits))
+    await this.host.globals?.before(text)
     const reply = await this.sendText({ ...statement, sql: text }, limits)
     room.full = reply.outcomes.find(isDiskFull)
     this.guard.answered(contained, reply)
@@ -129,7 +135,7 @@ export class PgSession implements Session {
   private async sendText(statement: Statement, { timeoutMs, signal }: Limits): Promise<WireReply> {
     const { link, cancelGraceMs } = this.host
     if (typeof link === 'string') return { outcomes: [notOpened(link)], status: undefined }
-    const wire = this.bind(statement)
+    const wire = this.bind(this.host.isPooled ? withoutNamedStatement(statement) : statement)
     const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
     const reply = await link.run(wire, within)
     const crash = await crashOfDatabase(reply.outcomes.at(-1), (sql) => link.query(sql, within))
@@ -196,6 +202,16 @@ export class PgSession implements Session {
     const [answer] = reply.outcomes
     const columns = answer?.kind === 'rows' ? answer.columns : undefined
     this.names.set(nameKey(wire), { name: wire.prepared.name, columns })
+  }
+}
+
+/** Parses an unnamed statement each time. A Sync before the Execute would release the server connection that has it. */
+function withoutNamedStatement(one: Statement): Statement {
+  const { delivery, wire } = one
+  return {
+    ...one,
+    delivery: delivery === 'prepared' ? 'extended' : delivery,
+    wire: wire && { ...wire, messages: wire.messages?.replaceAll('S', 'H') },
   }
 }
 

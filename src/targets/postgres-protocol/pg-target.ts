@@ -22,18 +22,20 @@ import { ScopeSchemas } from '../scope-schemas.js'
 import { readState } from '../state-queries.js'
 import { agreeing } from './agreement.js'
 import type { EndpointCheck } from './check-endpoint.js'
-import { Checkpoints } from './checkpoints.js'
+import { Checkpointer, Checkpoints } from './checkpoints.js'
 import { DroppedScopes } from './cleanup/dropped-scopes.js'
 import { leftoversQuery } from './cleanup/leftovers.js'
 import { psqlRemoval, psqlShell } from './cleanup/psql.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import type { DuckDBWithin } from './duckdb-within.js'
+import { GlobalSettings } from './global-settings.js'
 import { isFull, type PgNode, reasonOf } from './pg-node.js'
 import { type CatchUp, type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
 import { NO_FILES } from './probe-node.js'
 import { restrictionsOf } from './restrictions.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
+import { onLink } from './shared-session.js'
 
 export interface PgTargetOptions {
   readonly name: string
@@ -58,6 +60,10 @@ export interface PgTargetOptions {
   readonly catchUp?: CatchUp
   /** For an endpoint that others use: it is checked before anything is made there. */
   readonly check?: EndpointCheck
+  /** The database that the user declared disposable. */
+  readonly scratch?: string
+  /** Set if the command does not need to know whether the server can cancel. */
+  readonly skipsCancelProbe?: boolean
 }
 
 export const CANCEL_GRACE_MS = 1000
@@ -82,12 +88,15 @@ type OpenedOptions = PgTargetOptions & {
   readonly noSchema: Failure | undefined
   /** Whether it has created the schema in spite of that error. */
   readonly isCreated: boolean
+  /** Whether the database is a DuckDB file that outlives the run. */
+  readonly isInFile: boolean
 }
 
 interface OpenScope {
   readonly binder: Binder
   readonly containment: Containment
   readonly checkpoints: Checkpoints | undefined
+  readonly globals: GlobalSettings | undefined
   readonly sessions: Set<PgSession>
   readonly room: DiskSpace
   /** Sessions that were opened so far; `any` and `follower` take the nodes in turn. */
@@ -109,6 +118,7 @@ const CUT: Outcome = {
 
 /** A connection that was not made, as an answer of the endpoint. */
 function refusalOf({ message, sqlstate, obstacle }: ConnectFailure): Outcome {
+  if (obstacle === 'banned') return { kind: 'error', errorClass: 'not-sent', message }
   if (sqlstate !== undefined) {
     const said = message.replace(/^.*? does not accept the connection: /, '')
     return { kind: 'error', errorClass: 'other', sqlstate, message: said }
@@ -123,6 +133,9 @@ function refusalOf({ message, sqlstate, obstacle }: ConnectFailure): Outcome {
 export class PgTarget implements Target {
   readonly facts: TargetFacts
   readonly control: NodeControl | undefined
+  /** Filled by close(): the checkpoints that still failed. */
+  readonly warnings: string[] = []
+  private readonly checkpointers = new Map<PgNode, Checkpointer>()
   private readonly scopes = new Map<string, OpenScope>()
   private readonly dropped: DroppedScopes
   private readonly schemas = new ScopeSchemas()
@@ -171,8 +184,8 @@ export class PgTarget implements Target {
 
   /** What the endpoint does not allow, and what would help, as sentences for people. */
   get restrictions(): readonly string[] {
-    const { address, settings, isNarrow } = this.nodes.all[0] as PgNode
-    return restrictionsOf({ ...this.options, address, user: settings.user, isNarrow })
+    const { address, settings, isNarrow, pooler } = this.nodes.all[0] as PgNode
+    return restrictionsOf({ ...this.options, address, user: settings.user, isNarrow, pooler })
   }
 
   /** What clean() could not drop, with the reason. */
@@ -183,6 +196,7 @@ export class PgTarget implements Target {
   async reset(scope: Scope): Promise<void> {
     this.guard(scope)
     for (const node of this.nodes.all) node.mayFail = false
+    await this.verifyNotBanned()
     const over = this.nodes.all[0]?.settings.over
     let outcome: Outcome | undefined
     for (const waitMs of RETRY_WAITS_MS) {
@@ -200,6 +214,14 @@ export class PgTarget implements Target {
       if (outcome.kind === 'unknown' && outcome.isInvalidated) break
     }
     throw new TargetLost(this.options.name, outcome ? reasonOf(outcome) : 'no answer')
+  }
+
+  /** The connection for goldeneye's own statements survives a ban, but no case could open a session. */
+  private async verifyNotBanned(): Promise<void> {
+    for (const node of this.nodes.all) {
+      if (node.ban) await onLink(node.connect(), async () => undefined)
+      if (node.ban) throw new TargetLost(this.options.name, node.ban.message)
+    }
   }
 
   private async findHome(scope: Scope, node: PgNode): Promise<void> {
@@ -258,6 +280,8 @@ export class PgTarget implements Target {
       binder: open.binder,
       containment: open.containment,
       checkpoints: open.checkpoints,
+      globals: open.globals,
+      isPooled: node.isPooled,
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
       shell: () => psqlShell(node.settings, scope.schema),
@@ -303,7 +327,9 @@ export class PgTarget implements Target {
     open?.binder.removeDirectories()
     this.scopes.delete(scope.schema)
     const isRisky = open?.checkpoints?.isRisky === true
+    await open?.globals?.restore()
     await this.dropped.drop(await this.nodes.homeOf(scope), scope.schema, isRisky)
+    await open?.checkpoints?.afterCleanup()
   }
 
   /** Keeps everything where it is: nothing is dropped, and the folders that this process made stay. */
@@ -330,6 +356,10 @@ export class PgTarget implements Target {
     await Promise.all(sessions.map((session) => session.close()))
     for (const { binder } of this.scopes.values()) binder.removeDirectories()
     await this.dropped.finish(() => this.nodes.homes())
+    for (const [{ address }, checkpointer] of this.checkpointers) {
+      const warning = await checkpointer.finish(address)
+      if (warning !== undefined) this.warnings.push(warning)
+    }
     await Promise.all(this.nodes.all.map((node) => node.close()))
     await this.options.catchUp?.close()
   }
@@ -347,13 +377,15 @@ export class PgTarget implements Target {
     const { schema } = place
     const known = this.scopes.get(schema)
     if (known) return known
-    const { files = NO_FILES, secrets } = this.options
+    const { files = NO_FILES, secrets, containment, duckdb } = this.options
+    const isOwnDuckDB = containment.isOwnServer && duckdb !== undefined
     const scope = {
       binder: new Binder(schema, { files, secrets }),
       containment: new Containment(this.options.reader, this.options.containment),
-      checkpoints: this.mayBeFile
-        ? new Checkpoints(async (sql) => (await this.nodes.homeOf(place)).query(sql))
+      checkpoints: this.options.isInFile
+        ? new Checkpoints(() => this.findCheckpointer(place))
         : undefined,
+      globals: isOwnDuckDB ? new GlobalSettings(this.nodes.all) : undefined,
       sessions: new Set<PgSession>(),
       room: {},
       opened: 0,
@@ -370,20 +402,24 @@ export class PgTarget implements Target {
   ): Promise<Pick<PgSessionHost, 'link' | 'isNotLetIn'>> {
     try {
       const link = await node.connect(driver?.startup)
-      if (!this.hasSchemas) return { link }
+      if (!this.hasSchemas || node.isPooled) return { link }
       const outcome = await node.useSchema(link, schema)
       if (isSuccess(outcome)) return { link }
       await link.close()
       return { link: reasonOf(outcome) }
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
-      return { link: error.message, isNotLetIn: node.isNarrow && isFull(error) }
+      return {
+        link: error.message,
+        isNotLetIn: error.obstacle === 'banned' || (node.isNarrow && isFull(error)),
+      }
     }
   }
 
-  /** Whether the endpoint may keep its database in a file of DuckDB's that is not goldeneye's own. */
-  private get mayBeFile(): boolean {
-    const { profile } = this.options
-    return profile.capabilities.has('duckdb-catalog') && !this.options.containment.isOwnServer
+  private async findCheckpointer(scope: Scope): Promise<Checkpointer> {
+    const node = await this.nodes.homeOf(scope)
+    const checkpointer = this.checkpointers.get(node) ?? new Checkpointer((sql) => node.query(sql))
+    this.checkpointers.set(node, checkpointer)
+    return checkpointer
   }
 }

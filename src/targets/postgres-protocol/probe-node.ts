@@ -4,7 +4,7 @@ import { type Statement, statement } from '../../model/statement.js'
 import { Binder, type FilesDirectory } from '../binder.js'
 import { Containment, UNPROTECTED } from '../containment/containment.js'
 import { statementReader } from '../containment/reader.js'
-import { probeProfile } from '../profile/probe.js'
+import { type ProfileProbeConnection, probeProfile } from '../profile/probe.js'
 import { isFull, type PgNode } from './pg-node.js'
 import { PgSession } from './pg-session.js'
 import { ProbeSession } from './probe-session.js'
@@ -15,7 +15,7 @@ export const NO_FILES: FilesDirectory = { kind: 'endpoint', directory: '.' }
 /** On connections that are closed afterwards, so that nothing of the probe stays. What it makes is called `name`. */
 export async function probeNode(
   node: PgNode,
-  { name, files }: { readonly name: string; readonly files: FilesDirectory | undefined },
+  { name, ...options }: Pick<ProfileProbeConnection, 'name' | 'files' | 'skipsCancel'>,
   base: Profile,
 ): Promise<Profile> {
   const containment = new Containment(await statementReader(), UNPROTECTED)
@@ -36,7 +36,7 @@ export async function probeNode(
     }
   }
   try {
-    const found = await probeProfile({ ask, askBeside, name, files }, base)
+    const found = await probeProfile({ ask, askBeside, name, ...options }, base)
     if (node.isNarrow) await askBeside(statement('SELECT 1'), node.limits.timeoutMs)
     return isAlone ? without(found, 'multi-session') : found
   } finally {
@@ -65,8 +65,8 @@ const NOT_LET_IN: Reply = {
   status: undefined,
 }
 
-export function without(profile: Profile, capability: Capability): Profile {
+export function without(profile: Profile, ...missing: readonly Capability[]): Profile {
   const capabilities = new Set(profile.capabilities)
-  capabilities.delete(capability)
+  for (const capability of missing) capabilities.delete(capability)
   return { ...profile, capabilities }
 }

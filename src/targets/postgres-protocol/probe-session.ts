@@ -3,6 +3,7 @@ import type { Reply } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
 import type { Session } from '../../model/target.js'
 import { type Patience, untilBack } from '../until-back.js'
+import { ConnectFailure } from './connection/connect-failure.js'
 import type { EndpointCare } from './endpoint-care.js'
 import { isFull } from './pg-node.js'
 
@@ -57,6 +58,7 @@ export class ProbeSession {
         (await care.restart?.(care, this.isKnown ? trouble : 'doubt')) === true,
     }
     const session = await untilBack(this.connect, patience, (error) => {
+      if (error instanceof ConnectFailure && error.obstacle === 'banned') throw error
       if ((!this.isKnown && isFull(error)) || care.over?.aborted) throw error
     })
     this.isKnown = true

@@ -1,4 +1,5 @@
 import { type Failure, isDiskFull } from '../../model/outcome.js'
+import type { Pooler } from './pooler.js'
 
 /** What was found out about an endpoint that keeps goldeneye from a part of its work. */
 export interface EndpointRestrictions {
@@ -10,11 +11,16 @@ export interface EndpointRestrictions {
   readonly isCreated: boolean
   /** Whether it had no room for a connection of goldeneye's own beside the others. */
   readonly isNarrow: boolean
+  readonly pooler?: Pooler
 }
 
 /** A sentence for each restriction, with what would help. */
 export function restrictionsOf(seen: EndpointRestrictions): readonly string[] {
-  return [...(seen.noSchema ? [withoutSchema(seen, seen.noSchema)] : []), ...narrow(seen)]
+  return [
+    ...(seen.noSchema ? [withoutSchema(seen, seen.noSchema)] : []),
+    ...narrow(seen),
+    ...describePooler(seen),
+  ]
 }
 
 function withoutSchema(
@@ -39,4 +45,13 @@ function narrow({ address, user, isNarrow }: EndpointRestrictions): readonly str
     `${address} takes few connections at once of user "${user}", so cases with more sessions are left out or not executed; \
 to run them, raise the limit (in PostgreSQL: max_connections, or CONNECTION LIMIT of the role)`,
   ]
+}
+
+function describePooler({ address, pooler }: EndpointRestrictions): readonly string[] {
+  if (!pooler) return []
+  const effect =
+    pooler.mode === 'session'
+      ? 'goldeneye resets each connection before closing it'
+      : 'session state, named prepared statements and cancel requests are not tested; connect directly to test them'
+  return [`${address} is a connection pooler in ${pooler.mode} mode, so ${effect}`]
 }

@@ -30,7 +30,7 @@ export async function wireCapabilities(
     ['portals', rowCount(await lastOf(TWO_PAGES)) === 2],
     ['copy-to-stdout', rowCount(await lastOf(COPY)) === 1],
     ['copy-binary', firstCell(await lastOf(BINARY_COPY)) === BINARY_258],
-    ['cancel', isInterrupt(await lastOf(cancelled, CANCEL_TIMEOUT_MS))],
+    ['cancel', session.skipsCancel || isInterrupt(await lastOf(cancelled, CANCEL_TIMEOUT_MS))],
   ])
 }
 

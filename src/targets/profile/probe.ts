@@ -19,6 +19,8 @@ export interface ProfileProbeConnection {
   /** A name that starts with `goldeneye_`, for a schema and a database that are made and dropped again. */
   readonly name: string
   readonly files: FilesDirectory | undefined
+  /** Sends no cancel request, and assumes that the server supports them. */
+  readonly skipsCancel?: boolean
 }
 
 /** Tries three dozen statements, and drops what they make. Returns `base` with the capabilities that were found. */

@@ -5,11 +5,9 @@ import { statementReader } from '../containment/reader.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'
 import { loadableExtensions } from '../duckdb/extension-files.js'
 import { firstCell } from '../first-cell.js'
-import {
-  verifyDatabase,
-  verifyNamed,
-  verifyOwnPlace,
-} from '../postgres-protocol/cleanup/own-place.js'
+import { verifyNamed, verifyOwnPlace } from '../postgres-protocol/cleanup/own-place.js'
+import { findDefaultCatalogs, verifyCatalogs } from '../postgres-protocol/default-catalog.js'
+import { findTraits } from '../postgres-protocol/deployment.js'
 import { duckdbWithin } from '../postgres-protocol/duckdb-within.js'
 import { quack } from '../profile/quack.js'
 import type { RunQuery } from '../state-queries.js'
@@ -34,6 +32,8 @@ export interface QuackOptions extends QuackClientOptions {
   readonly containment: ContainmentRules
   /** The database in which every statement may change everything; undefined where the user named none. */
   readonly unprotected: string | undefined
+  /** The database that the user declared disposable. */
+  readonly scratch?: string
 }
 
 /** Connects to a server that is running. Throws UsageError where it, or the client's extension, cannot be used. */
@@ -57,7 +57,9 @@ export async function connectQuack(options: QuackClientOptions): Promise<QuackSe
   await client.close()
   throw new UsageError(
     `${place.address} cannot be used: ${refusal}`,
-    'check that the server is running there, and its token in GOLDENEYE_QUACK_TOKEN',
+    /\bSSL\b/.test(refusal)
+      ? `if the server speaks plain HTTP, use '${place.address}?sslmode=disable', which sends the token unencrypted`
+      : 'check that the server is running there, and its token in GOLDENEYE_QUACK_TOKEN',
   )
 }
 
@@ -80,11 +82,16 @@ async function openClient({ extensionDirectory, ...options }: QuackClientOptions
 }
 
 async function reached(server: QuackServer, options: QuackOptions): Promise<QuackTarget> {
-  const { unprotected, containment, probe } = options
+  const { unprotected, containment, probe, scratch } = options
   const { address } = options.place
   const ask: RunQuery = (sql) => server.administer(sql, probe)
   await verifyNamed(unprotected, { address, query: ask })
-  if (unprotected === undefined) await verifyPlace(probe, address, ask)
+  const deployment = { catalogs: await findDefaultCatalogs(ask), scratch }
+  if (unprotected === undefined) {
+    verifyCatalogs(address, deployment.catalogs, scratch)
+    await verifyPlace(probe, address, ask)
+  }
+  for (const trait of findTraits(deployment, quack)) containment.traits?.add(trait)
   const said = firstCell(await ask('SELECT version()')) ?? 'unknown'
   const duckdb = await duckdbWithin(ask, { said, profile: quack })
   const reader = await statementReader()
@@ -93,11 +100,10 @@ async function reached(server: QuackServer, options: QuackOptions): Promise<Quac
   const { name } = server.client.facts
   const known = { name, version: said, duckdb: duckdb?.version, profile: quack.name }
   const facts = { ...known, address, nodes: [address] }
-  return new QuackTarget({ server, reader, containment, duckdb, facts })
+  return new QuackTarget({ server, reader, containment, duckdb, facts, deployment, probe })
 }
 
 async function verifyPlace({ schema }: Scope, address: string, ask: RunQuery): Promise<void> {
-  await verifyDatabase(address, ask)
   const refusal = await verifyOwnPlace(`${schema}_place`, address, ask)
   if (refusal === undefined) return
   throw new UsageError(

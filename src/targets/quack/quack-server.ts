@@ -12,6 +12,8 @@ export interface QuackPlace {
   /** Such as `quack:db.example:9494`. */
   readonly address: string
   readonly token: string
+  /** By default, DuckDB uses HTTPS for every host except localhost. */
+  readonly usesTls?: boolean
 }
 
 /** The server as the client reaches it. Each connection is a database that the client has attached under a name. */
@@ -23,8 +25,9 @@ export class QuackServer {
 
   /** Returns the reason where there is no connection. */
   async connect(connection: string): Promise<string | undefined> {
-    const { address, token } = this.place
-    const sql = `ATTACH ${quoteString(address)} AS ${quoteIdentifier(connection)} (TYPE quack, TOKEN ${quoteString(token)})`
+    const { address, token, usesTls } = this.place
+    const tls = usesTls === undefined ? '' : `, DISABLE_SSL ${!usesTls}`
+    const sql = `ATTACH ${quoteString(address)} AS ${quoteIdentifier(connection)} (TYPE quack, TOKEN ${quoteString(token)}${tls})`
     const outcome = await this.run(sql)
     return isSuccess(outcome) ? undefined : withoutSecret(reasonOf(outcome), token, [address])
   }

@@ -22,7 +22,7 @@ export interface QuackSessionHost {
   readonly refusal: string | undefined
   readonly containment: Containment
   readonly reader: StatementReader
-  readonly checkpoints: Checkpoints
+  readonly checkpoints: Checkpoints | undefined
   readonly onClose: () => Promise<void>
 }
 
@@ -57,7 +57,7 @@ export class QuackSession implements Session {
     const isLost = outcomes.some(({ kind }) => kind === 'unknown')
     const reply = { outcomes, status: isLost ? undefined : this.transaction.status }
     this.guard.answered(contained, reply)
-    await checkpoints.after(sql, reply)
+    await checkpoints?.after(sql, reply)
     return this.guard.asWritten(one.sql, reply)
   }
 

@@ -7,8 +7,9 @@ import { quoteString } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Containment, type ContainmentRules } from '../containment/containment.js'
 import { besideOthers } from '../own-names.js'
-import { Checkpoints } from '../postgres-protocol/checkpoints.js'
+import { Checkpointer, Checkpoints } from '../postgres-protocol/checkpoints.js'
 import { dropLeftovers } from '../postgres-protocol/cleanup/leftovers.js'
+import { type Deployment, needsCheckpoints } from '../postgres-protocol/deployment.js'
 import type { DuckDBWithin } from '../postgres-protocol/duckdb-within.js'
 import { reasonOf } from '../postgres-protocol/pg-node.js'
 import { quack } from '../profile/quack.js'
@@ -23,11 +24,14 @@ export interface QuackParts {
   readonly containment: ContainmentRules
   readonly duckdb: DuckDBWithin | undefined
   readonly facts: TargetFacts
+  readonly deployment: Deployment
+  /** Names the connection for checkpoints, which outlive a case. */
+  readonly probe: Scope
 }
 
 interface OpenScope {
   readonly containment: Containment
-  readonly checkpoints: Checkpoints
+  readonly checkpoints: Checkpoints | undefined
   readonly sessions: Set<QuackSession>
   opened: number
 }
@@ -36,8 +40,12 @@ interface OpenScope {
 export class QuackTarget implements Target {
   /** What clean() could not drop, with the reason. */
   readonly leftovers: string[] = []
+  /** Filled by close(): the checkpoints that still failed. */
+  readonly warnings: string[] = []
+  private readonly checkpointer = new Checkpointer((sql) => this.queryAlone(sql))
   private readonly scopes = new Map<string, OpenScope>()
   private readonly schemas = new ScopeSchemas()
+  private connectionCount = 0
 
   constructor(private readonly parts: QuackParts) {}
 
@@ -98,14 +106,27 @@ export class QuackTarget implements Target {
     const { sessions, checkpoints } = this.scopeOf(scope)
     for (const session of [...sessions]) await session.close()
     const node = { query: (sql: string) => this.query(sql, scope) }
-    const how = { profile: quack, isRisky: checkpoints.isRisky }
+    const how = { profile: quack, isRisky: checkpoints?.isRisky === true }
     this.leftovers.push(...(await dropLeftovers(node, scope.schema, how)).kept)
+    await checkpoints?.afterCleanup()
     this.scopes.delete(scope.schema)
     await this.parts.server.client.clean(scope)
   }
 
   async close(): Promise<void> {
+    const warning = await this.checkpointer.finish(this.facts.address)
+    if (warning !== undefined) this.warnings.push(warning)
     await this.parts.server.client.close()
+  }
+
+  /** Sends a statement on a connection that belongs to no case. */
+  private async queryAlone(sql: string): Promise<Outcome> {
+    const { server, probe } = this.parts
+    this.connectionCount += 1
+    const connection = `${probe.schema}_k${this.connectionCount}`
+    const detail = await server.connect(connection)
+    if (detail !== undefined) return { kind: 'unknown', reason: 'connection-lost', detail }
+    return server.ask(connection, sql).finally(() => server.disconnect(connection))
   }
 
   private query(sql: string, scope: Scope): Promise<Outcome> {
@@ -126,7 +147,9 @@ export class QuackTarget implements Target {
     if (known) return known
     const open = {
       containment: new Containment(this.parts.reader, this.parts.containment),
-      checkpoints: new Checkpoints((sql) => this.query(sql, scope)),
+      checkpoints: needsCheckpoints(this.parts.deployment)
+        ? new Checkpoints(async () => this.checkpointer)
+        : undefined,
       sessions: new Set<QuackSession>(),
       opened: 0,
     }

@@ -1,10 +1,11 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Outcome } from '../../../src/model/outcome.js'
+import { verifyOwnPlace } from '../../../src/targets/postgres-protocol/cleanup/own-place.js'
 import {
-  verifyDatabase,
-  verifyOwnPlace,
-} from '../../../src/targets/postgres-protocol/cleanup/own-place.js'
+  findDefaultCatalogs,
+  verifyCatalogs,
+} from '../../../src/targets/postgres-protocol/default-catalog.js'
 
 /** A DuckDB that is asked as an endpoint is, and does something else with some statements. */
 async function endpoint(instead: (sql: string) => string = (sql) => sql) {
@@ -57,8 +58,9 @@ test('an endpoint that forgets the schema of a table is not tested, and the tabl
 
 test('nothing is made in a database whose tables feed something', async () => {
   const { query } = await endpoint()
-  await verifyDatabase('db:1', query)
+  const verify = async () => verifyCatalogs('db:1', await findDefaultCatalogs(query))
+  await verify()
   await query("ATTACH ':memory:' AS sales__stream")
   await query('USE sales__stream')
-  await expect(verifyDatabase('db:1', query)).rejects.toThrow('sales__stream')
+  await expect(verify()).rejects.toThrow('sales__stream')
 })

@@ -5,7 +5,7 @@ import { type Asked, dropLeftovers, leftoversQuery } from './leftovers.js'
 
 /** Drops the scopes of one target, and checks at the end that they are gone. */
 export class DroppedScopes {
-  /** By its schema: whether it needs a checkpoint. */
+  /** By its schema: whether it may contain altered tables. */
   private readonly all = new Map<string, boolean>()
   /** By the name that was looked for: why something has stayed, or may have. */
   private readonly failures = new Map<string, readonly string[]>()
@@ -18,7 +18,8 @@ export class DroppedScopes {
   }
 
   /** Says whether all of it is gone. */
-  async drop(node: Asked, schema: string, isRisky: boolean): Promise<boolean> {
+  async drop(node: Asked, schema: string, hasAltered: boolean): Promise<boolean> {
+    const isRisky = hasAltered || this.all.get(schema) === true
     const { kept } = await dropLeftovers(node, schema, { profile: this.profile, isRisky })
     this.all.set(schema, isRisky)
     if (kept.length > 0) this.failures.set(schema, kept)

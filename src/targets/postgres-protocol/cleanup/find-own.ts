@@ -3,10 +3,13 @@ import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { OWN_PREFIX } from '../../own-names.js'
 import { generic } from '../../profile/generic.js'
 import { askUntil } from '../agreement.js'
-import { checkpoint, dropTablesOf } from '../checkpoints.js'
+import { Checkpointer } from '../checkpoints.js'
 import { ConnectFailure } from '../connection/connect-failure.js'
+import { findDefaultCatalogs } from '../default-catalog.js'
+import { needsCheckpoints } from '../deployment.js'
 import { PgNode, reasonOf } from '../pg-node.js'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
+import { dropTablesOf } from './drop-tables.js'
 import { type Asked, detach, refusalOf } from './leftovers.js'
 
 /** A schema or an attached database whose name has goldeneye's prefix. */
@@ -28,6 +31,10 @@ const CANCEL_GRACE_MS = 2000
 
 /** Finds and drops goldeneye's names on an endpoint. It makes nothing there. A class because it owns connections. */
 export class OwnNamesOnEndpoint {
+  /** Filled by close(): the checkpoints that failed. */
+  readonly warnings: string[] = []
+  private hasDropped = false
+
   constructor(private readonly nodes: readonly (Asked & Pick<PgNode, 'close'>)[]) {}
 
   /** Throws UsageError where no node can be reached. */
@@ -52,6 +59,7 @@ export class OwnNamesOnEndpoint {
 
   /** Returns the reason where it could not be dropped. */
   async drop(found: LeftoverObject): Promise<string | undefined> {
+    this.hasDropped = true
     const refused: { readonly node: Asked; readonly reason: string }[] = []
     for (const node of this.nodes) {
       const reason = await dropOn(node, found)
@@ -63,7 +71,20 @@ export class OwnNamesOnEndpoint {
     return undefined
   }
 
+  /** Moves what a killed run left in the write-ahead log into the file. */
+  private async checkpoint(): Promise<void> {
+    for (const node of this.nodes) {
+      const query = (sql: string) => node.query(sql)
+      if (!needsCheckpoints({ catalogs: await findDefaultCatalogs(query) })) continue
+      const checkpointer = new Checkpointer(query)
+      await checkpointer.attempt()
+      const warning = await checkpointer.finish('the server')
+      if (warning !== undefined) this.warnings.push(warning)
+    }
+  }
+
   async close(): Promise<void> {
+    if (this.hasDropped) await this.checkpoint()
     await Promise.all(this.nodes.map((node) => node.close()))
   }
 }
@@ -98,12 +119,9 @@ async function dropOn(
 ): Promise<string | undefined> {
   const quoted = quoteIdentifier(name)
   if (kind === 'database') return detach(node, quoted)
-  // A killed run may have altered the tables, and nothing of it may stay in the log of the file.
+  // A killed run may have altered the tables.
   const query = (sql: string) => node.query(sql)
-  await dropTablesOf(name, query)
-  const refusal = await dropSchema(node, quoted, inDatabase)
-  await checkpoint(query)
-  return refusal
+  return (await dropTablesOf(name, query)) ?? dropSchema(node, quoted, inDatabase)
 }
 
 async function dropSchema(

@@ -3,8 +3,8 @@ import type { Profile } from '../../../model/profile.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { firstCell } from '../../first-cell.js'
 import { OWN_PREFIX } from '../../own-names.js'
-import { checkpoint, dropTablesOf } from '../checkpoints.js'
 import { type PgNode, reasonOf } from '../pg-node.js'
+import { dropTablesOf } from './drop-tables.js'
 
 /** Rows with a verb and the name that it removes: `prefix` itself, and names that continue it after `_`. */
 export function leftoversQuery(profile: Profile, prefix: string): string {
@@ -32,7 +32,7 @@ export interface Removal {
 
 export interface RemovalOptions {
   readonly profile: Profile
-  /** With the present write-ahead log the database could not be opened again (checkpoints.ts). */
+  /** Whether the schemas may contain altered tables in a DuckDB file (drop-tables.ts). */
   readonly isRisky: boolean
 }
 
@@ -47,14 +47,13 @@ export async function dropLeftovers(
   const tried: { readonly name: string; readonly refusal: string | undefined }[] = []
   for (const [verb, name = ''] of found.rows as readonly string[][]) {
     const quoted = quoteIdentifier(name)
-    if (isRisky && verb === 'DROP SCHEMA') await dropTablesOf(name, query)
+    const blocked = isRisky && verb === 'DROP SCHEMA' ? await dropTablesOf(name, query) : undefined
     const refusal =
       verb === 'DETACH'
         ? await detach(node, quoted)
-        : await refusalOf(node, `DROP SCHEMA ${quoted} CASCADE`)
+        : (blocked ?? (await refusalOf(node, `DROP SCHEMA ${quoted} CASCADE`)))
     tried.push({ name, refusal })
   }
-  if (isRisky && found.rows.length > 0) await checkpoint(query)
   // Where the answer to a DROP was lost, or it was sent twice for that, the name may be gone all the same.
   const refused = tried.filter(({ refusal }) => refusal !== undefined)
   const left = refused.length > 0 ? await query(leftoversQuery(profile, prefix)) : undefined

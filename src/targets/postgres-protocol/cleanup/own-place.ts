@@ -5,36 +5,6 @@ import { firstCell } from '../../first-cell.js'
 
 type Query = (sql: string) => Promise<Outcome>
 
-/** BoilStream makes a topic of every table in a database with such a name, and feeds it to others. */
-const FEEDS_OTHERS = /__stream$/
-
-/**
- * Throws UsageError for a DuckLake, whose history keeps everything, and for a database whose tables feed others.
- * `asked` is the database that the client has named: a server may have moved the session since.
- */
-export async function verifyDatabase(address: string, query: Query, asked?: string): Promise<void> {
-  const current = firstCell(await query('SELECT current_database()'))
-  for (const database of new Set([asked, current])) {
-    const why = database === undefined ? undefined : await whyKept(database, query)
-    if (why === undefined) continue
-    throw new UsageError(
-      `goldeneye makes nothing in the database ${database} of ${address}: ${why}.`,
-      `Name another database at the end of the URL, such as /memory, or say --unprotected ${database}.`,
-    )
-  }
-}
-
-async function whyKept(database: string, query: Query): Promise<string | undefined> {
-  if (FEEDS_OTHERS.test(database)) return 'every table in it becomes a stream that feeds others'
-  const type = firstCell(
-    await query(
-      `SELECT type FROM duckdb_databases() WHERE database_name = ${quoteString(database)}`,
-    ),
-  )
-  if (type === 'ducklake') return 'it is a DuckLake, and its history would keep what a run makes'
-  return undefined
-}
-
 /** Throws UsageError where every statement may change everything in another database than the user has named for it. */
 export async function verifyNamed(
   unprotected: string | undefined,

@@ -1,7 +1,13 @@
 import { UsageError } from '../../../model/errors.js'
 
 /** Why no connection could be made, where another attempt may help, later or with another encryption. */
-export type ConnectFailureReason = 'absent' | 'starting' | 'crowded' | 'encryption' | 'no-tls'
+export type ConnectFailureReason =
+  | 'absent'
+  | 'starting'
+  | 'crowded'
+  | 'encryption'
+  | 'no-tls'
+  | 'banned'
 
 /** Why a connection could not be made. `message` and `hint` are for people and hold no password. */
 export class ConnectFailure extends Error {

@@ -180,10 +180,25 @@ export function loginCut(settings: ConnectionSettings): ConnectFailure {
   )
 }
 
+const BAN =
+  /too many (?:failed|(?:authentication|login) (?:failures|attempts))|\b(?:is|been|temporarily) (?:banned|blocked|locked out)\b/i
+
+/** Recognizes the error of a server that locks a client out. No SQLSTATE stands for that. */
+export function findBan(settings: ConnectionSettings, message: string): ConnectFailure | undefined {
+  if (!BAN.test(message)) return undefined
+  return new ConnectFailure(
+    `${addressOf(settings)} has banned this client: ${message}.`,
+    'Wait until the ban ends, or lift it on the server. Its log shows which attempts it counted.',
+    'banned',
+  )
+}
+
 export function loginFailed(settings: ConnectionSettings, error: Trouble): ConnectFailure {
   const { user, database } = settings
   const address = addressOf(settings)
   const message = withoutSecret(wordsOf(error), settings.password, [user, database, settings.host])
+  const ban = findBan(settings, message)
+  if (ban) return ban
   if (error.code === '28P01' || /password authentication failed/i.test(message))
     return new ConnectFailure(
       `${address} refuses the password of user "${user}".`,

@@ -58,7 +58,8 @@ export class Openings {
 
 /** While others are being opened, any failure may mean that the server is busy: a closed port, or its own error. */
 function isRefusal(error: unknown, isAmongOthers: boolean): boolean {
-  return error instanceof ConnectFailure && (error.obstacle === 'crowded' || isAmongOthers)
+  if (!(error instanceof ConnectFailure) || error.obstacle === 'banned') return false
+  return error.obstacle === 'crowded' || isAmongOthers
 }
 
 const openings = new WeakMap<ConnectionSettings, Openings>()

@@ -4,7 +4,7 @@ import { connect as connectTls } from 'node:tls'
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import { type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
-import { foreignEndpoint, handshakeFailed, noTls, unreachableEndpoint } from './explain.js'
+import { findBan, foreignEndpoint, handshakeFailed, noTls, unreachableEndpoint } from './explain.js'
 import { inTime, NoAnswer } from './limits.js'
 import { ALPN, tlsOptions } from './tls-options.js'
 
@@ -43,8 +43,19 @@ export async function openTransport(
   if (answer === 'N' && encryption === 'offered') return { socket, isTls: false, isKnown: true }
   socket.destroy()
   // An error: the endpoint takes no client now, or does not support the request.
-  if (answer === 'N' || answer.startsWith('E')) throw noTls(settings)
+  if (answer === 'N' || answer.startsWith('E'))
+    throw findBan(settings, readErrorText(answer)) ?? noTls(settings)
   throw foreignEndpoint(settings, answer)
+}
+
+/** The message field of an ErrorResponse. The server is not authenticated yet, so only short, printable text is kept. */
+function readErrorText(answer: string): string {
+  const field =
+    answer
+      .slice(5)
+      .split('\0')
+      .find((one) => one.startsWith('M')) ?? ''
+  return field.slice(1, 200).replaceAll(/[^ -~]/g, '?')
 }
 
 async function reached(settings: ConnectionSettings, untilMs: number): Promise<Socket> {
@@ -71,13 +82,33 @@ async function answerAboutTls(
   settings: ConnectionSettings,
   untilMs: number,
 ): Promise<string> {
-  const said = once(socket, 'data').then(([bytes]) => (bytes as Buffer).toString('latin1'))
+  let text = ''
+  const said = new Promise<string>((resolve) => {
+    const receive = (bytes: Buffer) => {
+      text += bytes.toString('latin1')
+      if (isPartOfError(text)) return
+      socket.off('data', receive)
+      resolve(text)
+    }
+    socket.on('data', receive)
+  })
   const ended = once(socket, 'end').then(() => Promise.reject(new Error('it ended')))
   socket.write(serialize.requestSsl())
   const limit = { untilMs, over: settings.over }
   return inTime(socket, limit, Promise.race([said, ended])).catch((error) => {
+    if (text !== '') return text
     throw foreignEndpoint(settings, '', error)
   })
+}
+
+const ERROR_BYTES_MAX = 4096
+
+/** A server may write the type, the length and the fields of an ErrorResponse separately. */
+function isPartOfError(text: string): boolean {
+  if (!text.startsWith('E')) return false
+  if (text.length < 5) return true
+  const length = Buffer.from(text, 'latin1').readUInt32BE(1)
+  return length < ERROR_BYTES_MAX && text.length <= length
 }
 
 async function encrypted(

@@ -67,6 +67,10 @@ export class WireConnection {
     return this.bytesReceived
   }
 
+  get isIdle(): boolean {
+    return this.death === undefined && this.exchange === undefined
+  }
+
   /** Grows while the answer to the running script comes. Notices do not count. */
   get progress(): number {
     return this.exchange?.answers.progress ?? 0

@@ -95,10 +95,14 @@ test('every function of the installed DuckDB is allowed, or refused on purpose',
   expect(refused).toEqual(REFUSED_FUNCTIONS)
 })
 
-/** Another value than the present one; undefined for texts, which are checked by hand. */
-function otherValue(type: string, value: string | null): string | undefined {
-  if (type === 'BOOLEAN') return String(value !== 'true')
-  return /INT|DOUBLE/.test(type) ? String(Number(value ?? 0) + 1) : undefined
+/** Candidate values for the settings whose type is text. */
+const TEXTS = words(`1.4 dictionary_expression separate synchronous nulls_first desc nocase all Asia/Tokyo japanese 2MB
+  disable_single_arrow`)
+
+/** Values to try in place of the present one. */
+function otherValues(type: string, value: string | null): readonly string[] {
+  if (type === 'BOOLEAN') return [String(value !== 'true')]
+  return /INT|DOUBLE/.test(type) ? [String(Number(value ?? 0) + 1)] : TEXTS.map((text) => `'${text}'`)
 }
 
 test.each(['SET', 'SET SESSION'])(
@@ -110,19 +114,17 @@ test.each(['SET', 'SET SESSION'])(
     )
     const missed: string[] = []
     for (const [name, type, value] of settings.getRows()) {
-      const other = otherValue(String(type), value === null ? null : String(value))
-      const sql = `${verb} ${name} = ${other}`
-      if (other === undefined || isRefused(sql)) continue
+      if (isRefused(`${verb} ${name} = 1`)) continue
       const instance = await DuckDBInstance.create()
       const [one, another] = [await instance.connect(), await instance.connect()]
       const seen = async () =>
         String((await another.runAndReadAll(`SELECT current_setting('${name}')`)).getRows()[0]?.[0])
       const before = await seen()
-      const isSet = await one.run(sql).then(
-        () => true,
-        () => false, // Some can only be set when an instance is made.
-      )
-      if (isSet && (await seen()) !== before) missed.push(String(name))
+      for (const other of otherValues(String(type), value === null ? null : String(value))) {
+        // A setting rejects most of the texts, and some can only be set when an instance is made.
+        await one.run(`${verb} ${name} = ${other}`).catch(() => undefined)
+        if ((await seen()) !== before) missed.push(String(name))
+      }
       instance.closeSync()
     }
     expect(settings.getRows().length).toBeGreaterThan(100)

@@ -1,0 +1,114 @@
+import type { Token } from '../../sql/lexer.js'
+import { lastName, type ObjectName } from '../../sql/names/object-names.js'
+
+/** A name in a statement, with the qualified text that is sent for it. */
+export interface SentName {
+  readonly name: ObjectName
+  readonly text: string
+}
+
+/** Temporary objects and databases that the case attaches are not in the server's file. */
+const OUTSIDE_FILE = /^"?(?:\$\{db:|(?:pg_)?temp"?\.)/i
+
+/**
+ * Finds the statements of one case that DuckDB 1.5 cannot replay from its write-ahead log (WAL). After one of them,
+ * a crash leaves a file that does not open. A checkpoint is no protection, because any open transaction blocks it.
+ *
+ * Replay has no default database, so it fails if an ALTER has to look up a function, an operator or a named type,
+ * whether in the statement itself or in the existing defaults, checks and generated columns of the table.
+ */
+export class WalReplayGuard {
+  /** Unqualified names of the tables whose definition needs such a lookup. */
+  private readonly withLookups = new Set<string>()
+  /** The schemas that contain an altered table. */
+  private readonly altered = new Set<string>()
+
+  /** Returns why the statement must not be sent. `rules` are the grammar rules of the statement. */
+  check(
+    rules: readonly string[],
+    tokens: readonly Token[],
+    names: readonly SentName[],
+  ): string | undefined {
+    const inFile = names.filter(
+      ({ name, text }) => name.use !== 'reads' && !name.isTemporary && !OUTSIDE_FILE.test(text),
+    )
+    const hazard = inFile.map((target) => this.findHazard(rules, tokens, target)).find(Boolean)
+    return (
+      hazard && `${hazard} can break WAL replay of a DuckDB file (--scratch <database> allows it)`
+    )
+  }
+
+  private findHazard(rules: readonly string[], tokens: readonly Token[], { name, text }: SentName) {
+    if (rules.includes('CreateTypeStmt')) return 'CREATE TYPE'
+    const table = lastName(name, tokens)
+    const rest = () => toShape(tokens.slice(name.end))
+    if (rules.includes('CreateTableStmt') && hasLookup(columnList(rest())))
+      this.withLookups.add(table)
+    if (
+      rules.includes('DropSchema') &&
+      this.altered.has(unquote(text)) &&
+      /\bCASCADE\b/.test(rest())
+    )
+      return 'DROP SCHEMA CASCADE over an altered table'
+    const isComment =
+      rules.includes('CommentStatement') && toShape(tokens).includes('COMMENT ON COLUMN')
+    if (!isComment && !rules.includes('AlterTableStmt')) return undefined
+    const isRename = rest().startsWith('RENAME TO ')
+    if (this.withLookups.has(table)) {
+      if (!isRename)
+        return 'altering a table that has a computed default, check or generated column'
+      this.withLookups.add(lastName({ end: name.end + 3 }, tokens))
+    }
+    const hazard = isComment || isRename ? undefined : findAlterHazard(rest())
+    if (hazard === undefined) this.altered.add(unquote(text).split('.')[0] ?? '')
+    return hazard
+  }
+}
+
+function unquote(text: string): string {
+  return text.replaceAll('"', '').toLowerCase()
+}
+
+/** The tokens in upper case, each followed by a space. Literals become `0`, and quoted names `X`. */
+function toShape(tokens: readonly Token[]): string {
+  const words = tokens.map(({ kind, text }) => {
+    if (kind === 'string' || kind === 'number') return '0'
+    return kind === 'quoted-identifier' ? 'X' : text.toUpperCase()
+  })
+  return `${words.join(' ')} `
+}
+
+/** The parenthesized list at the start of a shape, without the query of a CREATE TABLE AS. */
+function columnList(shape: string): string {
+  return shape.startsWith('(') ? shape.replace(/\) AS (?:SELECT|FROM|VALUES|WITH) .*/, ') ') : ''
+}
+
+/** Types that DuckDB resolves without its catalog. JSON is not one of them. */
+const TYPE = String.raw`(?:BOOL(?:EAN)?|U?(?:TINY|SMALL|BIG|HUGE)INT|U?INTEGER|INT[248]?|FLOAT[48]?|REAL|DOUBLE(?: PRECISION)?|DECIMAL|NUMERIC|BIGNUM|VARCHAR|TEXT|BLOB|BYTEA|BIT|UUID|DATE|INTERVAL|TIME(?:STAMP)?(?:TZ|_[MN]?S| WITH(?:OUT)? TIME ZONE)?) (?:\( 0 (?:, 0 )?\) )?(?:\[ (?:0 )?\] )*`
+const LITERAL = '(?:(?:- )?0|NULL|TRUE|FALSE) '
+const withCast = (value: string): string =>
+  String.raw`(?:${value}(?::: ${TYPE})*|CAST \( ${value}AS ${TYPE}\) )`
+const CONSTANT = `(?:${withCast(LITERAL)}|${TYPE}0 )`
+const CLAUSE_END = '(?:$|[,)]|(?:NOT NULL|NULL|PRIMARY|UNIQUE|CHECK|REFERENCES|CONSTRAINT) )'
+
+const COMPUTED_DEFAULT = new RegExp(String.raw`(?<!\bDROP) DEFAULT (?!${CONSTANT}${CLAUSE_END})`)
+const COMPUTED_CHECK = new RegExp(String.raw` CHECK \( (?!\w+ (?:[<>]=?|=|<>|!=) ${CONSTANT}\))`)
+const GENERATED = / AS \( /
+const STRUCT_FIELD = /^(?:ADD|DROP|RENAME|ALTER) (?:COLUMN )?(?:IF (?:NOT )?EXISTS )?\S+ \. /
+const TYPE_CHANGE = /^ALTER (?:COLUMN )?\S+ (?:SET DATA )?TYPE (.*)/
+const PLAIN_CAST = new RegExp(
+  `^${TYPE}(?:USING ${withCast(String.raw`(?!CURRENT_|LOCALTIME)\w+ `)})?$`,
+)
+
+/** Only constants and plain comparisons are known to need no lookup. */
+function hasLookup(shape: string): boolean {
+  return [COMPUTED_DEFAULT, COMPUTED_CHECK, GENERATED].some((pattern) => pattern.test(shape))
+}
+
+function findAlterHazard(action: string): string | undefined {
+  if (STRUCT_FIELD.test(action)) return 'altering a struct field'
+  const conversion = TYPE_CHANGE.exec(action)?.[1]
+  if (conversion !== undefined && !PLAIN_CAST.test(conversion))
+    return 'changing a column type by more than a built-in cast'
+  return hasLookup(action) ? 'ALTER TABLE with a computed default or check' : undefined
+}

@@ -1,0 +1,81 @@
+import { UsageError } from '../../model/errors.js'
+import type { Outcome } from '../../model/outcome.js'
+import { shellWord } from '../../model/shell-word.js'
+import { firstCell } from '../first-cell.js'
+
+type Query = (sql: string) => Promise<Outcome>
+
+/** A database in which the server may put the schemas of a case. */
+export interface Catalog {
+  readonly name: string
+  readonly storage: 'memory' | 'file' | 'ducklake' | 'unknown'
+}
+
+const DATABASES = 'SELECT database_name, type, path FROM duckdb_databases() WHERE NOT internal'
+
+/**
+ * Finds the candidates for the default catalog without writing anything. Servers rewrite `current_database()`, so
+ * DuckDB's own search path decides. If that cannot be read, every attached database is a candidate.
+ * `asked` is the database in the URL: a server may move the session there later.
+ */
+export async function findDefaultCatalogs(
+  query: Query,
+  asked?: string,
+): Promise<readonly Catalog[]> {
+  const all = await listCatalogs(query, DATABASES)
+  if (all.length === 0) {
+    const current = firstCell(await query('SELECT current_database()'))
+    return [...new Set([current, asked])].flatMap((name) =>
+      name ? { name, storage: 'unknown' } : [],
+    )
+  }
+  if (all.length === 1) return all
+  const searched = await listCatalogs(
+    query,
+    `${DATABASES} AND in_search_path(database_name, 'main')`,
+  )
+  const names = new Set([asked, ...searched.map(({ name }) => name)])
+  return searched.length === 0 ? all : all.filter(({ name }) => names.has(name))
+}
+
+async function listCatalogs(query: Query, sql: string): Promise<readonly Catalog[]> {
+  const found = await query(sql)
+  return (found.kind === 'rows' ? found.rows : []).map(([name, type, path]) => ({
+    name: name ?? '',
+    storage: type === 'ducklake' ? type : path ? 'file' : 'memory',
+  }))
+}
+
+/** BoilStream makes a topic of every table in a database with such a name, and feeds it to others. */
+const FEEDS_OTHERS = /__stream$/
+
+/** Throws UsageError if dropping a case's schema would not undo the case, or if `scratch` names the wrong database. */
+export function verifyCatalogs(
+  address: string,
+  catalogs: readonly Catalog[],
+  scratch?: string,
+): void {
+  const names = catalogs.map(({ name }) => name)
+  if (scratch !== undefined && !names.includes(scratch))
+    throw new UsageError(
+      `--scratch must name the default catalog of ${address}: expected ${names.join(' or ')}, got ${scratch}.`,
+      'Check that this is the right server, and that its database is disposable.',
+    )
+  for (const { name, storage } of catalogs) {
+    const refusal = `goldeneye makes nothing in the database ${name} of ${address}`
+    if (FEEDS_OTHERS.test(name))
+      throw new UsageError(
+        `${refusal}: every table in it becomes a stream that feeds others.`,
+        `Name another database at the end of the URL, such as /memory, or say --unprotected ${name}.`,
+      )
+    if (storage === 'ducklake' && name !== scratch)
+      throw new UsageError(
+        `${refusal}: it is a DuckLake, and a run would leave snapshots and data files in it.`,
+        `If the lake is disposable, add --scratch ${shellWord(name)}. Otherwise connect to a database that is not a lake, such as /memory.`,
+      )
+  }
+}
+
+export function mayBeFile({ storage }: Catalog): boolean {
+  return storage === 'file' || storage === 'unknown'
+}

@@ -1,0 +1,93 @@
+import { isSuccess } from '../../model/outcome.js'
+import { firstCell } from '../first-cell.js'
+import { ConnectFailure } from './connection/connect-failure.js'
+import { PgLink } from './pg-link.js'
+import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
+import { onLink } from './shared-session.js'
+
+/** A connection pooler between goldeneye and the server. */
+export interface Pooler {
+  /** How long a client keeps its server connection. */
+  readonly mode: 'session' | 'transaction'
+  readonly isPostgres: boolean
+}
+
+const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
+
+/** Only PostgreSQL has pg_lsn. Other servers have a pg_backend_pid() that returns a constant. */
+const POSTGRES_ID = "SELECT pg_backend_pid(), '0/0'::pg_lsn"
+const DUCKDB_ID = 'SELECT current_connection_id()::VARCHAR'
+/** Poolers put 32 random bits where a server puts its process id or a counter. */
+const COUNTER_MAX = 0xffff
+const ROUNDS = 4
+
+/** Detects a pooler without changing session state. May close `link`. Throws ConnectFailure for statement mode. */
+export async function detectPooler(
+  link: PgLink,
+  settings: ConnectionSettings,
+): Promise<Pooler | undefined> {
+  const { processId = 0 } = link
+  if (processId >>> 0 <= COUNTER_MAX && !link.reported.has('in_hot_standby')) return undefined
+  const backend = firstCell(await link.query(POSTGRES_ID, LIMITS))
+  if (backend === String(processId)) return undefined
+  await link.close()
+  const isPostgres = backend !== undefined
+  // A DuckDB server that shares sessions by itself has a bug, which must stay a finding.
+  if (!isPostgres && !(await isPgBouncer(settings))) return undefined
+  const keeps = await onLink(PgLink.open(settings), (first) =>
+    onLink(PgLink.open(settings), (second) =>
+      keepConnections([first, second], isPostgres ? POSTGRES_ID : DUCKDB_ID),
+    ),
+  )
+  if (keeps) return { mode: 'session', isPostgres }
+  if ((await onLink(PgLink.open(settings), allowsTransactions)) === false)
+    throw new ConnectFailure(
+      `${addressOf(settings)} is a connection pooler that rejects transactions.`,
+      'Set its pool mode to session or transaction, or connect to the server directly.',
+    )
+  return { mode: 'transaction', isPostgres }
+}
+
+/** PgBouncer rejects an unknown startup parameter before authentication. */
+async function isPgBouncer(settings: ConnectionSettings): Promise<boolean> {
+  try {
+    await (await PgLink.open({ ...settings, startup: { 'goldeneye.probe': 'pooler' } })).close()
+    return false
+  } catch (error) {
+    if (!(error instanceof ConnectFailure)) throw error
+    return /unsupported startup parameter/i.test(error.message)
+  }
+}
+
+/** Whether each client provably keeps a server connection to itself. Each asks twice in a row, to expose round robin. */
+async function keepConnections(
+  [first, second]: readonly [PgLink, PgLink],
+  sql: string,
+): Promise<boolean> {
+  const ids = new Map<PgLink, string>()
+  for (let round = 0; round < ROUNDS; round += 1)
+    for (const link of [first, first, second, second]) {
+      const id = firstCell(await link.query(sql, LIMITS))
+      if (id === undefined || id !== (ids.get(link) ?? id)) return false
+      ids.set(link, id)
+    }
+  return ids.get(first) !== ids.get(second)
+}
+
+async function allowsTransactions(link: PgLink): Promise<boolean> {
+  await link.query('BEGIN', LIMITS)
+  return isSuccess(await link.query('ROLLBACK', LIMITS))
+}
+
+/** A pooler tracks these startup parameters for each client, if the server reports their changes as PostgreSQL does. */
+export function addPoolerStartup(
+  settings: ConnectionSettings,
+  pooler: Pooler | undefined,
+): ConnectionSettings {
+  if (pooler?.mode !== 'transaction' || !pooler.isPostgres) return settings
+  const { applicationName = 'goldeneye' } = settings
+  return {
+    ...settings,
+    startup: { application_name: applicationName, TimeZone: 'UTC', DateStyle: 'ISO' },
+  }
+}
