@@ -38,7 +38,8 @@ export function withBothSides<T>(
   const { timeoutMs, stopsItself } = options
   const say = (text: string) => void (options.isQuiet || noteLine(text))
   return interruptible(async (signal) => {
-    const opened = await openRestartedSides(options, ({ detail }) => say(detail), signal)
+    const specs = { skipsCancelProbe: true, ...options }
+    const opened = await openRestartedSides(specs, ({ detail }) => say(detail), signal)
     try {
       const { sides, perturbed, disturbances } = opened
       const settings = trialSettings(timeoutMs, stopsItself ? undefined : signal)

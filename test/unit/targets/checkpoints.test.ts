@@ -19,7 +19,13 @@ async function startOnFile(scratch?: string) {
   const { port } = await startServer(undefined, { path: join(folder, 'users.db') })
   const url = `postgres://u@127.0.0.1:${port}/users`
   const endpoints = parsePgUrl(url, { environment: {} })
-  const target = await openPgTarget({ name: 'subject', endpoints, profile: 'generic', files: undefined, scratch })
+  const target = await openPgTarget({
+    name: 'subject',
+    endpoints,
+    profile: 'generic',
+    files: undefined,
+    scratch,
+  })
   onTestFinished(() => target.close())
   const other = new pg.Client(url)
   await other.connect()
@@ -36,7 +42,11 @@ async function startOnFile(scratch?: string) {
       const results: string[] = []
       for (const sql of [TABLE, ...script.split('; ')]) {
         const [outcome] = (await session.send(statement(sql), { timeoutMs: 60_000 })).outcomes
-        results.push(outcome?.kind === 'error' ? outcome.errorClass : `${outcome?.kind}`.replace(/done|rows/, 'ok'))
+        results.push(
+          outcome?.kind === 'error'
+            ? outcome.errorClass
+            : `${outcome?.kind}`.replace(/done|rows/, 'ok'),
+        )
       }
       return [...new Set(results)]
     },
@@ -96,7 +106,8 @@ test('while checkpoints are blocked, only replayable DDL is sent and the file su
 
 test('no schema is dropped over an altered, checkpointed table', async () => {
   const { target, run, blockCheckpoints, opensAfterCrash } = await startOnFile()
-  const script = 'CREATE SCHEMA s; CREATE TABLE s.u (a INTEGER); ALTER TABLE s.u ADD b INTEGER; CHECKPOINT'
+  const script =
+    'CREATE SCHEMA s; CREATE TABLE s.u (a INTEGER); ALTER TABLE s.u ADD b INTEGER; CHECKPOINT'
   expect(await run(`${script}; DROP SCHEMA s CASCADE`)).toEqual(['ok', 'not-sent'])
   await blockCheckpoints()
   await target.clean(SCOPE)
@@ -114,13 +125,18 @@ test('in a scratch database everything is sent, and a checkpoint follows', async
   expect(await opensAfterCrash()).toBe(true)
 })
 
-test.each([true, false])('a failed checkpoint is retried, and reported if it stays blocked: %s', async (staysBlocked) => {
-  const { target, other, run, blockCheckpoints, opensAfterCrash } = await startOnFile('users')
-  await blockCheckpoints()
-  await run("CREATE TYPE mood AS ENUM ('happy')")
-  await target.clean(SCOPE)
-  if (!staysBlocked) await other.query('COMMIT')
-  await target.close()
-  expect(target.warnings).toEqual(staysBlocked ? [expect.stringContaining('CHECKPOINT failed')] : [])
-  expect(await opensAfterCrash()).toBe(!staysBlocked)
-})
+test.each([true, false])(
+  'a failed checkpoint is retried, and reported if it stays blocked: %s',
+  async (staysBlocked) => {
+    const { target, other, run, blockCheckpoints, opensAfterCrash } = await startOnFile('users')
+    await blockCheckpoints()
+    await run("CREATE TYPE mood AS ENUM ('happy')")
+    await target.clean(SCOPE)
+    if (!staysBlocked) await other.query('COMMIT')
+    await target.close()
+    expect(target.warnings).toEqual(
+      staysBlocked ? [expect.stringContaining('CHECKPOINT failed')] : [],
+    )
+    expect(await opensAfterCrash()).toBe(!staysBlocked)
+  },
+)

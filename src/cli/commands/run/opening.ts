@@ -14,6 +14,7 @@ import type { Sides } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { openRecord, type RunFacts, type RunRecord } from '../../output/record.js'
 import { whileStarting } from '../../output/starting.js'
+import { WORKLOADS } from '../../registry.js'
 import { type LakeRunSides, openSidesForRun } from '../../sides/lake-run.js'
 import type { TargetIncident } from '../../sides/opened-side.js'
 import { clock, nextScope } from '../../surroundings.js'
@@ -43,7 +44,8 @@ export class Opening {
 
   /** The sides, or the exit code of a run that ends here. Throws UsageError and TargetLost as openSides does. */
   async open(): Promise<{ readonly sides?: LakeRunSides; readonly exitCode: number }> {
-    const { flags, specs, limit } = this
+    const { flags, limit } = this
+    const specs = { ...this.specs, skipsCancelProbe: !mayCancel(flags.workload) }
     try {
       const sides = await whileStarting(specs, flags, () =>
         openSidesForRun(specs, this.onIncident, {
@@ -104,6 +106,14 @@ export class Opening {
       record.emit(event)
     return record.finish({ kind: 'lost', target: lost.target, reason: lost.reason })
   }
+}
+
+/** Whether a workload may send cancel requests. No names means all workloads, and a custom one may do anything. */
+function mayCancel(names: readonly string[] = []): boolean {
+  const without = WORKLOADS.filter(
+    ({ features = [] }) => !features.some((one) => one.includes('cancel')),
+  )
+  return names.length === 0 || !names.every((name) => without.some((one) => one.name === name))
 }
 
 function notReached({ name }: TargetSpec): TargetFacts {

@@ -96,13 +96,16 @@ test('every function of the installed DuckDB is allowed, or refused on purpose',
 })
 
 /** Candidate values for the settings whose type is text. */
-const TEXTS = words(`1.4 dictionary_expression separate synchronous nulls_first desc nocase all Asia/Tokyo japanese 2MB
+const TEXTS =
+  words(`1.4 dictionary_expression separate synchronous nulls_first desc nocase all Asia/Tokyo japanese 2MB
   disable_single_arrow`)
 
 /** Values to try in place of the present one. */
 function otherValues(type: string, value: string | null): readonly string[] {
   if (type === 'BOOLEAN') return [String(value !== 'true')]
-  return /INT|DOUBLE/.test(type) ? [String(Number(value ?? 0) + 1)] : TEXTS.map((text) => `'${text}'`)
+  return /INT|DOUBLE/.test(type)
+    ? [String(Number(value ?? 0) + 1)]
+    : TEXTS.map((text) => `'${text}'`)
 }
 
 test.each(['SET', 'SET SESSION'])(
