@@ -50,7 +50,7 @@ test('a file opens after its server is killed, although another client blocked e
     '1000',
     ...subject,
   ])
-  await untilCases(fuzzed, running, 6)
+  await untilCases(fuzzed, running, 3)
   await kill()
   const instance = await DuckDBInstance.create(path)
   onTestFinished(() => instance.closeSync())

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { statement } from '../../src/model/statement.js'
 import { loadableExtensions } from '../../src/targets/duckdb/extension-files.js'
 import { openQuackTarget } from '../../src/targets/quack/open-quack.js'
@@ -40,6 +40,29 @@ if (program.kind === 'missing' || 'missing' in extensions) {
       await target.close()
       await server.stop()
       rmSync(directory, { recursive: true, force: true })
+    })
+
+    test('a plain HTTP server that is not localhost needs sslmode=disable', async () => {
+      const remote = await startQuack(program, TOKEN, '127.0.0.2')
+      onTestFinished(remote.stop)
+      const place = newPlace()
+      writeFileSync(join(place.folder, 'a.sql'), 'SELECT 1;')
+      const args = [
+        'replay',
+        'a.sql',
+        '--reference',
+        'duckdb',
+        '--extension-dir',
+        extensions.folder,
+      ]
+      const replay = (subject: string) =>
+        goldeneye(place, [...args, '--subject', subject], { GOLDENEYE_QUACK_TOKEN: TOKEN })
+      const plain = `${remote.address}?sslmode=disable`
+      expect(await replay(remote.address)).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining(plain),
+      })
+      expect(await replay(plain)).toMatchObject({ code: 0 })
     })
 
     test('answers are those of the server, in sessions of their own', async () => {

@@ -7,7 +7,7 @@ const { DuckDBInstance } = await import(process.env.MODULE)
 const instance = await DuckDBInstance.create(':memory:', { allow_unsigned_extensions: 'true' })
 const connection = await instance.connect()
 for (const file of JSON.parse(process.env.FILES)) await connection.run("LOAD '" + file + "'")
-await connection.run("CALL quack_serve('" + process.env.ADDRESS + "', token => '" + process.env.TOKEN + "')")
+await connection.run("CALL quack_serve('" + process.env.ADDRESS + "', token => '" + process.env.TOKEN + "', allow_other_hostname => true)")
 console.log('ready')
 // Without a reference the database would be collected after some seconds, and its server would stop.
 globalThis.kept = [instance, connection]
@@ -22,9 +22,10 @@ export interface RunningServer {
 export async function startQuack(
   { files, module = '@duckdb/node-api' }: QuackProgram,
   token: string,
+  host = 'localhost',
 ): Promise<RunningServer> {
   const [port] = await freePorts(1)
-  const address = `quack:localhost:${port}`
+  const address = `quack:${host}:${port}`
   const env = { ...process.env, MODULE: module, FILES: JSON.stringify(files), ADDRESS: address }
   const server = spawn(process.execPath, ['--input-type=module', '--eval', PROGRAM], {
     env: { ...env, TOKEN: token },

@@ -116,7 +116,7 @@ function compared(
   const verdict = compareOutcomes(reference, subject, { comparison, profile })
   if (verdict.kind === 'undecided') return { behaviour: 'not asked', because: verdict.because }
   if (verdict.kind !== 'different') return undefined
-  const { mismatch, summary, ...answers } = verdict.difference
+  const { mismatch, summary, code, facts, ...answers } = verdict.difference
   return { behaviour: 'differs', differsIn: mismatch, because: summary, ...answers }
 }
 

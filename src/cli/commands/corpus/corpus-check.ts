@@ -38,7 +38,11 @@ export async function corpusCheck(names: readonly string[], flags: GivenFlags): 
   const settings = replaySettings({ ...flags, name: flags.name ?? 'corpus-check' })
   const workers = workersOf(flags)
   const entries = await readCorpus(corpusFiles(names))
-  const plan = { verb: 'corpus check', cases: entries.map(({ file }) => file) }
+  const plan = {
+    verb: 'corpus check',
+    needsCapabilities: true,
+    cases: entries.map(({ file }) => file),
+  }
   const checked: CorpusCaseResult[] = []
   const tell = (one: CorpusCaseResult) => void checked.push(one)
   const exitCode = await replayRun(settings, plan, (run) =>

@@ -55,6 +55,8 @@ export interface ReplayPlan {
   readonly cases: readonly string[]
   /** What the report names as the reference, where that is not the target with which cases are tried. */
   readonly reference?: TargetFacts
+  /** Set if cases are selected by the subject's capabilities. Otherwise the probe sends no cancel request. */
+  readonly needsCapabilities?: boolean
 }
 
 /** Opens both sides and the record, does the work, and renders the reports even where a target is lost. Gives the exit code. */
@@ -69,8 +71,9 @@ export async function replayRun(
   const early: TargetIncident[] = []
   const onIncident = (incident: TargetIncident) =>
     record ? record.emit({ type: 'incident', ...incident }) : void early.push(incident)
-  const opened = await whileStarting(settings.specs, settings.flags, () =>
-    openRestartedSides(settings.specs, onIncident, interrupt.signal),
+  const specs = { ...settings.specs, skipsCancelProbe: !plan.needsCapabilities }
+  const opened = await whileStarting(specs, settings.flags, () =>
+    openRestartedSides(specs, onIncident, interrupt.signal),
   )
   try {
     record = openRecord(settings.flags, factsOf(settings, plan, opened))
