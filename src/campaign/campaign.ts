@@ -22,6 +22,7 @@ import { type CutShort, isCutShort } from '../trial/cut-short.js'
 import { PatientTarget } from '../trial/patient-target.js'
 import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
+import { Agenda, trackOf } from './agenda.js'
 import { type endsAsIn, withoutHiddenState } from './as-in-baseline.js'
 import { CaseRemarks } from './case-remarks.js'
 import { type CaseRun, mustRunAlone, runAtOnce } from './cases-at-once.js'
@@ -31,16 +32,9 @@ import { WaitRecorder } from './events/wait-recorder.js'
 import type { Learned } from './guidance/learned.js'
 import type { Refusals } from './refusals/refusals.js'
 import { type SupportedTrial, SupportedTrials } from './refusals/supported-trials.js'
-import {
-  type Budget,
-  caseKey,
-  numberedQuestions,
-  Schedule,
-  type ScheduledCase,
-  type Shard,
-  type Share,
-} from './schedule.js'
+import { type Budget, caseKey, type ScheduledCase, type Shard } from './schedule.js'
 import { asSeenIn, type RunSoFar, SEEN_BEFORE } from './so-far.js'
+import { TimeShares } from './time-shares.js'
 
 export interface CampaignSettings extends Investigation {
   readonly seed: bigint
@@ -49,10 +43,12 @@ export interface CampaignSettings extends Investigation {
   /** The names of the workloads whose broken expectations are reported: those that the user has written. */
   readonly ownWorkloads?: ReadonlySet<string>
   readonly budget: Budget
+  /** Milliseconds until statements are cancelled. If connecting was slow, this is less than the duration. */
+  readonly leftMs?: number
   readonly shard?: Shard
   /** What an earlier process of the same run has done. */
   readonly before?: RunSoFar
-  /** Small cases that run before the workloads, because most faults of a server show there. */
+  /** Smoke checks: small fixed cases in which most server bugs show. */
   readonly questions?: readonly Plan[]
   /** Accepted differences, which are no findings. Without this, every difference is one. */
   readonly known?: KnownDifferences
@@ -81,19 +77,11 @@ export type CampaignEnd =
 /** The most parts in which a case is run. Each begins behind a difference that hides what comes after it. */
 const PARTS_MAX = 8
 
-/** The largest share of the run's time for the further parts of one case, so that every workload gets its turn. */
-const PARTS_SHARE = 0.05
-
-/** The share of the time for looking into differences, as long as there are cases to run. */
-const LOOKING_SHARE = 0.5
-
-const QUESTIONS_SHARE = 0.2
+/** The largest share of the run's time for the further parts of one case, or for one batch of cases, so that every workload gets its turn. */
+const TURN_SHARE = 0.05
 
 /** How long a question may take. Each is so small that the reference needs some milliseconds. */
 const QUESTION_MS_MAX = 10_000
-
-/** From this share of the time on, grave differences come before further cases and their parts, so that none is left. */
-const GRAVE_FIRST_FROM = 2 / 3
 
 /** How many cases are taken together, for each lane. A lane that is done early can then go on with the next. */
 const TAKEN_PER_LANE = 4
@@ -131,8 +119,11 @@ type PlannedCase = Pick<ScheduledCase, 'id'> & ReturnType<KnownDifferences['with
 
 /** Runs cases and judges them. What becomes of a difference is the business of `findings`; both get their share of the time. */
 class Campaign {
-  private readonly schedule: Schedule
-  private readonly share: Share
+  private readonly agenda: Agenda
+  /** Undefined if the run has no time limit. */
+  private readonly shares: TimeShares | undefined
+  /** The workloads that have finished a case. */
+  private readonly tried = new Set<string>()
   private readonly log: FindingsLog
   private readonly remarks: CaseRemarks
   /** By `caseKey`: what an earlier process has seen in cases that were not run again yet. */
@@ -152,10 +143,11 @@ class Campaign {
     private readonly options: CampaignSettings & { readonly stop: AbortSignal },
     private readonly emit: (event: EventBody) => void,
   ) {
-    const { own, oracles, refusals, grammar, stop, before, shard } = options
-    this.share = { shard, finished: before?.finished }
+    const { own, oracles, refusals, grammar, stop, before, leftMs = Infinity } = options
+    const isTimed = options.budget.durationMs !== undefined
+    this.shares = isTimed ? new TimeShares(Math.min(this.durationMs, leftMs)) : undefined
     this.left = new Map(before?.left)
-    this.schedule = new Schedule(options.workloads, options.seed, options.budget.cases, this.share)
+    this.agenda = new Agenda({ ...options, finished: before?.finished }, this.shares)
     this.startedMs = options.nowMs()
     this.known = options.known ?? new KnownDifferences([])
     const log = new FindingsLog(sides, emit, { openedBefore: before?.opened })
@@ -193,8 +185,9 @@ class Campaign {
       this.cut = error
       end = this.endOf(error)
     } finally {
-      await this.findings.end(this.cut)
+      await this.findings.end(this.cut, this.options.budget.maxFindings)
     }
+    if (end === TIME_IS_UP) this.reportSkippedChecks()
     const frozen = end === TIME_IS_UP && this.frozen
     if (frozen) return this.endOf(frozen)
     return end ?? { kind: 'budget', reason: 'every case was run' }
@@ -209,77 +202,76 @@ class Campaign {
   private async work(): Promise<CampaignEnd | undefined> {
     for (const [index, lost] of (this.options.own?.early ?? []).entries())
       await this.runEarly(index, lost)
-    await this.askQuestions()
     for (;;) {
-      if (this.findings.isEmpty && this.left.size === 0) this.log.settled()
+      if (this.findings.waitingCount === 0 && this.left.size === 0) this.log.settled()
       const end = this.reasonToStop()
       if (end) return this.afterTime(end)
-      if (this.isTimeToLook && (await this.findings.next(this.isGraveFirst))) continue
-      const cases = this.takeCases()
-      if (cases.length > 0) await this.runCases(cases)
-      else if (!(await this.findings.next())) return undefined
+      if (this.isTriageDue) await this.triage()
+      // Once every case has run, triage gets the rest of the time.
+      else if (!(await this.test()) && !(await this.findings.next())) return undefined
     }
   }
 
-  private async askQuestions(): Promise<void> {
-    const { findings, options } = this
-    const { questions = [], nowMs, seed, budget } = options
-    const endMs = this.startedMs + QUESTIONS_SHARE * this.durationMs
-    const all = numberedQuestions(questions, seed, this.share)
-    for (const [at, { id, plan }] of all.entries()) {
-      if (this.reasonToStop()) return
-      if (nowMs() - findings.lookedMs > endMs) {
-        const because = `${all.length - at} of ${all.length} were not asked, because they get a fifth of --duration`
-        const { workload, index } = id
-        return this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: true })
-      }
-      await this.runCase({ id, ...this.known.withoutKnownReads(plan) }, this.questionTrials)
-      // With --max-findings a grave difference is looked into at once, because it may end the run.
-      while (budget.maxFindings !== undefined && findings.isUrgent && !this.reasonToStop())
-        await findings.next(true)
-    }
+  /** Runs the next cases; returns false if none is left. */
+  private async test(): Promise<boolean> {
+    const { nowMs } = this.options
+    const startedMs = nowMs()
+    const next = this.agenda.take()
+    if (!next) return false
+    const { id } = next
+    if ('plan' in next)
+      await this.runCase({ id, ...this.known.withoutKnownReads(next.plan) }, this.questionTrials)
+    else await this.runCases([this.plan(next), ...this.takeAlong(id.workload)])
+    this.shares?.charge(trackOf(id.workload), nowMs() - startedMs)
+    return true
   }
 
-  private get isTimeToLook(): boolean {
-    const { findings, options, startedMs } = this
-    if (findings.isEmpty) return false
-    const elapsedMs = options.nowMs() - startedMs
-    // The differences of the questions are quick to look into. Once cases run, graver ones would always come before them.
-    const isEarly =
-      this.current.workload === QUESTIONS && elapsedMs <= LOOKING_SHARE * this.durationMs
-    return isEarly || this.isGraveFirst || findings.lookedMs <= LOOKING_SHARE * elapsedMs
+  private get isTriageDue(): boolean {
+    const { findings, options, shares, agenda } = this
+    if (findings.waitingCount === 0) return false
+    // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
+    const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
+    if (options.budget.maxFindings !== undefined && isReady) return true
+    if (!shares) return agenda.smokeChecks.length === 0
+    return shares.isTriageDue(options.nowMs() - this.startedMs, findings.triagedMs)
   }
 
-  private get isGraveFirst(): boolean {
-    const elapsedMs = this.options.nowMs() - this.startedMs
-    return this.findings.isUrgent && elapsedMs >= GRAVE_FIRST_FROM * this.durationMs
+  private async triage(): Promise<void> {
+    const { findings, shares, options } = this
+    // With --max-findings, triage is the goal of the run and has no share to keep to.
+    const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
+    await findings.next(
+      isLimited ? shares?.limitReduction(findings.triagedMs, findings.waitingCount) : undefined,
+    )
   }
 
-  /**
-   * Goes on with what must not be left, until the run is cut: grave differences, and any where some are accepted or there is a
-   * baseline, because the result depends on whether they count.
-   */
+  /** Until a run has a finding, its verdict depends on triage, which may show that a mismatch is known. That gets the grace period. */
   private async afterTime(end: CampaignEnd): Promise<CampaignEnd> {
-    const { findings, known, options } = this
-    const mayNotCount = !known.isEmpty || options.baseline !== undefined
-    const mustGoOn = () =>
-      findings.isUrgent || (mayNotCount && findings.count === 0 && !findings.isEmpty)
-    while (end === TIME_IS_UP && mustGoOn() && !options.stop.aborted) await findings.next(true)
+    const { findings, options } = this
+    const isUndecided = () => findings.count === 0 && findings.waitingCount > 0
+    while (end === TIME_IS_UP && isUndecided() && !options.stop.aborted) await findings.next()
     return end
   }
 
-  /** The next cases. The first round shows what an unknown endpoint refuses, so its cases run one after the other. */
-  private takeCases(): PlannedCase[] {
-    const { lanes = [], refusals } = this.options
-    const isAlone = lanes.length < 2 || (refusals !== undefined && !this.schedule.isRoundDone)
-    return this.schedule
-      .take(isAlone ? 1 : lanes.length * TAKEN_PER_LANE)
-      .map((ticket) => ({ ...ticket, ...this.planned(ticket) }))
+  private reportSkippedChecks(): void {
+    const { smokeChecks, smokeCheckCount } = this.agenda
+    const index = smokeChecks[0]?.id.index
+    if (index === undefined) return
+    const because = `${smokeChecks.length} of ${smokeCheckCount} smoke checks did not fit into --duration`
+    this.emit({ type: 'case-not-run', workload: QUESTIONS, index, because, isLeftOut: true })
   }
 
-  private planned({ workload, id }: ScheduledCase) {
+  /** Takes cases for the other workers. A workload's first case shows what an unknown server rejects, so it runs alone. */
+  private takeAlong(workload: string): PlannedCase[] {
+    const { lanes = [], refusals } = this.options
+    if (lanes.length < 2 || (refusals !== undefined && !this.tried.has(workload))) return []
+    const most = lanes.length * TAKEN_PER_LANE - 1
+    return this.agenda.takeAlong(workload, most).map((one) => this.plan(one))
+  }
+
+  private plan({ workload, id }: ScheduledCase): PlannedCase {
     const seed = caseSeed(this.options.seed, workload.name, id.index)
-    return this.known.withoutKnownReads(planOf(workload, this.options.context, seed))
+    return { id, ...this.known.withoutKnownReads(planOf(workload, this.options.context, seed)) }
   }
 
   /** Runs these cases and reports them in their order, until there is a reason to stop. */
@@ -295,13 +287,15 @@ class Campaign {
   private async runTogether(cases: PlannedCase[], ran: Map<PlannedCase, CaseRun>): Promise<void> {
     const { lanes = [], stop, nowMs, oracles, refusals, grammar } = this.options
     const settings = { ...this.options.settings, onStep: this.findings.settings.onStep }
+    const workload = cases[0]?.id.workload ?? ''
+    const turnEndMs = nowMs() + TURN_SHARE * this.durationMs
     let isDifferent = false
     await runAtOnce([...cases], {
       ...{ lanes, oracles, refusals, grammar, settings, nowMs },
       signal: stop,
       more: () => {
-        if (isDifferent || this.reasonToStop()) return []
-        const next = this.takeCases()
+        if (isDifferent || nowMs() > turnEndMs || this.reasonToStop()) return []
+        const next = this.takeAlong(workload)
         cases.push(...next)
         return next
       },
@@ -361,8 +355,7 @@ class Campaign {
     const startedMs = this.options.nowMs()
     const mayGoOn = () =>
       parts.length < PARTS_MAX &&
-      this.options.nowMs() - startedMs <= PARTS_SHARE * this.durationMs &&
-      !this.isGraveFirst &&
+      this.options.nowMs() - startedMs <= TURN_SHARE * this.durationMs &&
       !this.reasonToStop()
     const whole = await inParts(seen, async (rest) => {
       if (!mayGoOn()) return undefined
@@ -375,6 +368,7 @@ class Campaign {
 
   private report(planned: PlannedCase, { elapsedMs, part }: CaseRun, judged: JudgedCase): void {
     const { trial, parts, done } = judged
+    this.tried.add(planned.id.workload)
     this.recall(planned.id, trial)
     this.options.learned?.see(planned.id.workload, part.trial.evidence)
     const newFeatures = this.remarks.tell(planned.id, part)

@@ -1,4 +1,4 @@
-import { RecordedCauses } from '../findings/recorded-causes.js'
+import { Duplicates } from '../findings/duplicates.js'
 import { UsageError } from '../model/errors.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { summarize } from '../report/summary.js'
@@ -33,8 +33,8 @@ export function mergedLog(logs: readonly Log[]) {
   const [first, ...others] = parts
   if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
   for (const { started } of others) refuseOther(first.started, started)
-  const causes = new RecordedCauses()
-  for (const event of parts.flatMap(({ log }) => log)) causes.learn(event)
+  const duplicates = new Duplicates()
+  for (const event of parts.flatMap(({ log }) => log)) duplicates.learn(event)
   const names = new Map<string, string>()
   const finished = new Set<string>()
   const merged = parts
@@ -46,7 +46,7 @@ export function mergedLog(logs: readonly Log[]) {
         const name = `${at} ${event.finding}`
         const finding = names.get(name) ?? `F${names.size + 1}`
         names.set(name, finding)
-        return [causes.joined({ ...event, finding })]
+        return [duplicates.assignGroup({ ...event, finding })]
       }
       if (event.type !== 'case-finished') return [event]
       // A shard that was run twice counts once.

@@ -25,6 +25,8 @@ export interface Share {
   readonly shard?: Shard
   /** By `caseKey`: those that an earlier process has run. */
   readonly finished?: ReadonlySet<string>
+  /** Restricts the schedule to some workloads without changing which of their cases run. */
+  readonly includes?: (workload: Workload) => boolean
 }
 
 export function caseKey({ workload, index }: Pick<CaseId, 'workload' | 'index'>): string {
@@ -61,16 +63,20 @@ export class Schedule {
     private readonly casesMax = Number.POSITIVE_INFINITY,
     private readonly share: Share = {},
   ) {
-    this.again = workloads.filter(({ isShownOnce }) => !isShownOnce)
+    const repeated = workloads.filter(({ isShownOnce }) => !isShownOnce)
+    this.again = repeated.length > 0 ? repeated : workloads
   }
 
   /** The next cases, at most `most`; fewer or none once the limit of the campaign is reached. */
   take(most: number): readonly ScheduledCase[] {
     const taken: ScheduledCase[] = []
+    const { includes = () => true } = this.share
     while (taken.length < most && this.position < this.casesMax) {
+      if (this.isRoundDone && !this.again.some(includes)) break
       const next = this.at(this.position)
       if (!next) break
       this.position += 1
+      if (!includes(next.workload)) continue
       if (isInShare(this.share, next.id, this.workloads.indexOf(next.workload))) taken.push(next)
     }
     return taken
@@ -78,7 +84,7 @@ export class Schedule {
 
   private at(position: number): ScheduledCase | undefined {
     const { workloads, again, seed } = this
-    const isLater = position >= workloads.length && again.length > 0
+    const isLater = position >= workloads.length
     const [round, place] = isLater ? [again, position - workloads.length] : [workloads, position]
     const workload = round[place % round.length]
     if (!workload) return undefined
@@ -86,7 +92,7 @@ export class Schedule {
     return { workload, id: { workload: workload.name, seed: seed.toString(), index } }
   }
 
-  get isRoundDone(): boolean {
+  private get isRoundDone(): boolean {
     return this.position >= this.workloads.length
   }
 }

@@ -2,6 +2,7 @@ import { isUnanswered } from '../findings/unanswered.js'
 import { groupBy } from '../model/group-by.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
 import type { EventOf, RunEvent } from '../report/events.js'
+import { NOT_TRIAGED } from '../report/findings.js'
 import { of } from '../report/summary.js'
 import type { Trial } from '../trial/trial.js'
 import { caseKey } from './schedule.js'
@@ -16,7 +17,8 @@ export const SEEN_BEFORE = 'before the run was killed; its case agrees now'
  * Cases with differences that nobody may have looked into are run again: what is known by then is recognised, and the rest waits
  * in the queue as if nothing had happened.
  */
-export function soFar(log: readonly RunEvent[]) {
+export function soFar(whole: readonly RunEvent[]) {
+  const log = dropUntriaged(whole)
   const hasEnded = log.some(({ type }) => type === 'run-finished')
   // A run that has ended lists what it left open, behind what earlier versions call a checkpoint.
   const settled = hasEnded ? -1 : log.findLastIndex(({ type }) => type === 'checkpoint')
@@ -44,6 +46,18 @@ export function soFar(log: readonly RunEvent[]) {
       caseKey,
     ),
   }
+}
+
+/** Removes the findings that an interrupted run reported without triage. Their cases run again, so they can still be reduced. */
+function dropUntriaged(log: readonly RunEvent[]): readonly RunEvent[] {
+  if (!log.some(({ type }) => type === 'run-finished')) return log
+  const untriaged = of(log, 'finding-closed').filter(({ observed }) => observed === NOT_TRIAGED)
+  const names = new Set(untriaged.flatMap(({ id, finding }) => [id, finding]))
+  return log.filter((event) =>
+    'finding' in event
+      ? !names.has(event.finding)
+      : event.type !== 'finding-seen' || !names.has(event.id),
+  )
 }
 
 function isLeft(seen: EventOf<'mismatch-seen'>, log: readonly RunEvent[]): boolean {

@@ -18,6 +18,7 @@ import { settings } from '../../oracles/settings/settings.js'
 import { state } from '../../oracles/state/state.js'
 import { tableModel } from '../../oracles/table-model/table-model.js'
 import { wire } from '../../oracles/wire/wire.js'
+import { attachStormConcurrent } from '../../workloads/attach-storm/at-once/at-once.js'
 import { attachStorm } from '../../workloads/attach-storm/attach-storm.js'
 import { deliveries } from '../../workloads/deliveries/deliveries.js'
 import { drivers } from '../../workloads/drivers/drivers.js'
@@ -61,6 +62,7 @@ export const WORKLOADS: readonly Workload[] = [
   failover,
   rareStatements,
   largeWrites,
+  attachStormConcurrent,
 ]
 /** A finding is named after the first oracle that sees it, so the most specific one comes first. */
 export const ORACLES: readonly Oracle[] = [

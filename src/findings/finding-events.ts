@@ -91,8 +91,8 @@ function withRows({ mismatch, write, trial, oracle }: Finding) {
 function toldSighting({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = differenceKeyOf(oracle, mismatch, { evidence, types: readAs })
-  const { skeleton, types, shows, format, limit, fault, change, uses } = sighting
-  return { skeleton, types, shows, format, limit, fault, change, uses }
+  const { skeleton, types, shows, format, limit, fault, change, uses, edge } = sighting
+  return { skeleton, types, shows, format, limit, fault, change, uses, edge }
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { LostConnection } from '../execute/execute.js'
-import { clipLine } from '../model/clip.js'
+import { clip, clipLine } from '../model/clip.js'
 import type { Evidence } from '../model/history.js'
 import { type CaseId, type Step, statementAt } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
@@ -17,6 +17,7 @@ import { lostStatement } from './loss.js'
 import type { WaitingDifference } from './queue.js'
 
 const STATEMENT_SHOWN_MAX = 300
+const STATEMENT_LOGGED_MAX = 2_000
 
 interface FindingsLogOptions {
   /** How many findings the log has from an earlier process. */
@@ -80,7 +81,7 @@ export class FindingsLog implements FindingsRecord {
       this.emit(event)
     // The smallest case may have another type than the value that was seen, as TIMESTAMP in place of DATE.
     if (difference.key.kind === 'value' && finding.status === 'confirmed')
-      this.logSeen(cause, { trial, difference, from })
+      this.logSeen(finding.id, { trial, difference, from })
   }
 
   again(id: string, seen: SeenDifference): void {
@@ -96,8 +97,9 @@ export class FindingsLog implements FindingsRecord {
     // Only the profile knows which of two texts the subject was sent.
     const at = postgres === undefined && !isMisspelt(difference) ? kindOfText(sql) : undefined
     const how = isConsequence ? {} : { shows: waysOf(key), at }
+    const statement = sql && !this.options.withholding ? clip(sql, STATEMENT_LOGGED_MAX) : undefined
     if (this.isFirst(JSON.stringify([id, how, answers]), from))
-      this.emit({ type: 'finding-seen', id, workload, index, ...how, answers })
+      this.emit({ type: 'finding-seen', id, workload, index, ...how, answers, statement })
   }
 
   nothing(because: string, { workload, index }: CaseId): void {

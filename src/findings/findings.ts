@@ -1,45 +1,34 @@
 import type { LostConnection } from '../execute/execute.js'
-import { GOES_ON } from '../model/diagnoses.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { wayText } from '../model/value-format.js'
 import type { RunEvent } from '../report/events.js'
-import { elsewhereText } from '../report/findings.js'
+import { elsewhereText, isCounted, NOT_TRIAGED } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
 import type { CutShort } from '../trial/cut-short.js'
-import { judged, mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
+import { mismatchOf, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
 import { judgedAsRepeated } from './attribution/reference-stability.js'
-import { Causes } from './causes.js'
 import { type CaseDifference, type CaseDifferences, differencesIn } from './differences.js'
+import { Duplicates } from './duplicates.js'
 import { endsAfterAnswer } from './ends-after-answer.js'
 import { answersId } from './identity/answers-id.js'
-import {
-  constantFault,
-  type DifferenceKey,
-  isOfAnyStatement,
-  symptomOf,
-} from './identity/difference-key.js'
+import { type DifferenceKey, isOfAnyStatement } from './identity/difference-key.js'
 import { culprit } from './identity/signature.js'
-import { storyOf } from './investigate/concurrent-excerpt.js'
 import { type Finding, findingOf, keyOfFinding } from './investigate/finding.js'
 import type { Investigation, InvestigationResult } from './investigate/investigate.js'
-import { upToMismatch } from './investigate/up-to-mismatch.js'
-import {
-  type Cause,
-  Investigator,
-  type InvestigatorPlace,
-  type WrongWrite,
-} from './investigator.js'
+import { type Cause, Investigator, type InvestigatorPlace } from './investigator.js'
 import { firstLate, lateAnswers } from './late-answers.js'
-import { errorOf, mayFollowWrite } from './looks.js'
-import { Losses } from './losses.js'
+import { isOwnStatement, Losses } from './losses.js'
 import { tellsStatus } from './masks/mask-difference.js'
 import { Queue, type WaitingDifference } from './queue.js'
-import { RecordedCauses } from './recorded-causes.js'
+import { Repeats, symptomKey } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
+import { mayFollowWrite } from './symptoms.js'
+import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
+import { buildUnreduced } from './unreduced.js'
 
 /** Both sides. The subject's profile changes when something is learned about it. */
 export interface LearningSides extends Sides {
@@ -67,28 +56,35 @@ export interface FindingsRecord {
   /** A difference that nobody has accepted, before it is looked into: the run may end meanwhile. */
   seen(difference: Pick<CaseDifference, 'oracle' | 'mismatch'>, text: string, from: CaseId): void
   accepted(known: KnownOccurrence, from: CaseId): void
-  /** `cause` is the id of an earlier finding that explains this one, or its own id. */
+  /** `cause` is the id of the first finding in its display group, which may be its own. */
   finding(finding: Finding, cause: string, waiting: WaitingDifference): void
-  /** A further difference that a finding explains. */
+  /** A further occurrence of a finding. */
   again(id: string, seen: SeenDifference): void
   nothing(because: string, from: CaseId): void
 }
 
+/** Each waiting mismatch keeps its trial in memory. Beyond this number, the less severe half is reported unreduced. */
+const WAITING_MAX = 2_000
+
+/** If time is short, the whole triage of a mismatch may take this many times the limit of its reduction. */
+const TRIAGE_PER_REDUCTION = 2
+
 /**
- * What becomes of the differences of a run. `consider` puts them into a queue. `next` looks into
- * the gravest one. Each cause is looked into once; what it explains is only counted.
+ * Turns mismatches into findings. `consider` queues the mismatches of a trial, `next` triages the most severe one, and `end`
+ * reports the rest unreduced.
  */
 export class Findings {
   /** Settings for every trial of the run. They write down at once that a connection was lost. */
   readonly settings: TrialSettings
   private readonly queue = new Queue()
-  private readonly causes = new Causes()
-  /** Causes of findings that do not count. They explain little: where one of them reaches further now, a change has done that. */
-  private readonly elsewhere = new Causes()
-  private readonly writes: WrongWrite[]
+  private readonly duplicates = new Duplicates()
+  private readonly repeats = new Repeats()
+  /** By symptom: the id of the finding that was reported without triage. */
+  private readonly untriaged = new Map<string, string>()
   private readonly stale: InvestigatorPlace['stale'] = new Map()
   /** The steps after whose answer the server has ended. */
   private readonly endings = new Set<Step | undefined>()
+  /** The groups of findings that fail the run. */
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
@@ -102,21 +98,21 @@ export class Findings {
     private readonly options: FindingsOptions,
     private readonly record: FindingsRecord,
   ) {
-    this.writes = [...options.known.writes].map(([cause, kind]) => ({ cause, kind }))
     const writeDown = record.seen.bind(record)
     this.losses = new Losses(sides, options.oracles, options.known, writeDown)
     const onStep = this.losses.answered.bind(this.losses)
     this.settings = { ...options.settings, onStep, onLost: (lost) => this.lost(lost) }
     const { before = [] } = options
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
-    const found = new RecordedCauses(this.causes, this.elsewhere)
-    for (const event of before) found.learn(event)
-    const counted = closed.filter((event) => elsewhereText(event) === undefined)
-    this.ids = new Set(counted.flatMap(({ id }) => found.of(id) ?? []))
+    for (const event of before) {
+      const member = this.duplicates.learn(event)
+      if (member) this.repeats.addReduced(member)
+    }
+    this.ids = new Set(closed.filter(isCounted).map(({ id }) => id))
     this.byAnswers = new Map(
       before.flatMap((event) => {
         const isSeen = event.type === 'finding-closed' || event.type === 'finding-seen'
-        return isSeen && event.answers ? [[event.answers, found.of(event.id) ?? event.id]] : []
+        return isSeen && event.answers ? [[event.answers, event.id]] : []
       }),
     )
   }
@@ -125,15 +121,15 @@ export class Findings {
     return this.ids.size
   }
 
-  get lookedMs(): number {
+  get triagedMs(): number {
     return this.spentMs
   }
 
-  get isEmpty(): boolean {
-    return this.queue.isEmpty
+  get waitingCount(): number {
+    return this.queue.size
   }
 
-  /** Whether a difference waits that is too grave to be left when the run is over. */
+  /** Whether a wrong result, crash or hang waits for triage. */
   get isUrgent(): boolean {
     return this.queue.isUrgent
   }
@@ -158,6 +154,7 @@ export class Findings {
     for (const difference of all.filter(isRight))
       this.add({ difference, others: all, trial, from }, isFurther)
     for (const lost of await this.losses.beyond(all, this.settings)) this.add(lost)
+    if (this.queue.size > WAITING_MAX) this.reportUntriaged(this.queue.all.slice(WAITING_MAX / 2))
     return { trial, blockedAt: lateFrom === undefined ? blockedAt : undefined }
   }
 
@@ -167,7 +164,7 @@ export class Findings {
     trial: Trial,
     from: CaseId,
   ): Promise<number | undefined> {
-    const isNew = (one: CaseDifference) => this.explaining(one) === undefined
+    const isNew = (one: CaseDifference) => this.repeats.find(one) === undefined
     const late = firstLate(all.filter(isNew), trial, this.sides)
     const step = late?.mismatch.stepIndex
     if (!late || step === undefined) return undefined
@@ -191,7 +188,7 @@ export class Findings {
   /** Whether all that a trial shows is accepted or explained. Then it is counted, and nothing has to be run. */
   recognises(trial: Trial, from: CaseId): boolean {
     const { all } = this.differencesIn(trial)
-    const isNew = all.some((one) => !one.known && !this.explaining(one))
+    const isNew = all.some((one) => !one.known && !this.repeats.find(one))
     if (!isNew) for (const difference of all) this.add({ difference, others: all, trial, from })
     return !isNew
   }
@@ -204,7 +201,7 @@ export class Findings {
   private async withoutUnrepeated(trial: Trial): Promise<Trial> {
     const { evidence } = trial
     const isNew = (one: CaseDifference) =>
-      !one.known && !isOfAnyStatement(one.key) && !this.explaining(one)
+      !one.known && !isOfAnyStatement(one.key) && !this.repeats.find(one)
     if (evidence.unrepeated || evidence.concurrent || isAbsent(this.sides.reference.facts))
       return trial
     if (!mismatchOf(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
@@ -218,10 +215,6 @@ export class Findings {
     if (!this.options.settings.signal?.aborted) this.losses.add(lost, from)
   }
 
-  private explaining(difference: CaseDifference): string | undefined {
-    return this.causes.explaining(difference) ?? this.elsewhere.explaining(difference, true)
-  }
-
   private add(waiting: WaitingDifference, isFurther = false): void {
     const { difference, from } = waiting
     const { known, key, oracle, mismatch } = difference
@@ -230,66 +223,79 @@ export class Findings {
       return
     }
     const answers = answersId(waiting.trial.evidence, mismatch) ?? ''
-    const cause = this.explaining(difference) ?? this.byAnswers.get(answers)
+    const cause = this.repeats.find(difference) ?? this.byAnswers.get(answers)
     if (cause !== undefined) this.record.again(cause, waiting)
     else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
       this.record.seen({ oracle, mismatch }, textOf(difference), from)
   }
 
-  /** Looks into the gravest difference; false where none waits. Throws TargetLost and Interrupted. */
-  async next(isUrgentFirst = false): Promise<boolean> {
-    const waiting = this.queue.take(isUrgentFirst)
+  /** Triages the most severe mismatch; returns false if none waits. `limitMs` caps its reduction. Throws TargetLost and Interrupted. */
+  async next(limitMs = Number.POSITIVE_INFINITY): Promise<boolean> {
+    const waiting = this.queue.take()
     if (!waiting) return false
     const startedMs = this.options.nowMs()
     try {
-      await this.causeOf(waiting)
+      await this.triage(waiting, limitMs)
+      for (const one of this.queue.all) {
+        const id = this.repeats.find(one.difference)
+        if (id === undefined) continue
+        this.queue.takeLike(one.difference)
+        this.again(id, one)
+      }
     } finally {
       this.spentMs += this.options.nowMs() - startedMs
     }
     return true
   }
 
-  private async causeOf(waiting: WaitingDifference): Promise<Cause | undefined> {
-    const { difference } = waiting
-    const explained = this.explaining(difference)
-    if (explained !== undefined) {
-      this.again(explained, waiting)
-      return explained
-    }
+  private async triage(waiting: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
     try {
-      const cause = await this.losses.during(waiting, () => this.lookInto(waiting))
-      const found = this.explaining(difference)
+      const cause = await this.losses.during(waiting, () => this.lookInto(waiting, limitMs))
+      const found = this.repeats.find(waiting.difference)
       for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
       for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
       return cause
     } catch (error) {
       // Otherwise a run that ends during its only investigation would be green.
       if (!this.losses.isInvestigated) this.queue.add(waiting)
+      if (error instanceof DeadlinePassed) return undefined
       throw error
     }
   }
 
-  /** What was never answered is a finding even if it cannot be run again. The other differences are only listed. */
-  async end(because?: CutShort): Promise<void> {
+  /** Reports every mismatch that still waits as an unreduced finding. Beyond `countMax` findings, they are only listed. */
+  async end(because?: CutShort, countMax?: number): Promise<void> {
     const last = { ...this.settings, signal: this.options.end }
     const left = await this.losses.left(this.queue.all, last, because)
-    for (const { waiting, observed, isFatal } of left) {
-      this.queue.forget(waiting)
-      const { key } = waiting.difference
-      const cause = this.explaining(waiting.difference)
-      // A statement that has ended the endpoint is a cause of its own. Any other goes with the last finding that looked alike.
-      const like = isFatal ? undefined : this.causes.lastLike(key)
-      if (cause === undefined) this.asSeen(waiting, observed, like)
-      else this.record.again(cause, waiting)
+    for (const { waiting, observed } of left) {
+      this.queue.takeLike(waiting.difference)
+      const id = this.repeats.find(waiting.difference)
+      if (id === undefined) this.reportUnrepeatable(waiting, observed)
+      else this.record.again(id, waiting)
     }
+    this.reportUntriaged(this.queue.all, countMax)
+  }
+
+  /** Reports one finding for each symptom, with the smallest case. The other mismatches are logged as its occurrences. */
+  private reportUntriaged(all: readonly WaitingDifference[], countMax = Infinity): void {
     const listed = new Set<string>()
-    for (const waiting of this.queue.all) {
-      const { difference, from } = waiting
-      const cause = this.explaining(difference)
-      const symptom = constantFault(difference.key) ?? symptomOf(difference.key)
-      if (cause !== undefined) this.again(cause, waiting)
-      else if (!listed.has(symptom)) this.record.seen(difference, textOf(difference), from)
-      listed.add(symptom)
+    for (const waiting of all) {
+      const { difference, from, alike = [] } = waiting
+      const symptom = symptomKey(difference.key)
+      const id = this.repeats.find(difference) ?? this.untriaged.get(symptom)
+      this.queue.takeLike(difference)
+      if (id !== undefined) this.again(id, waiting)
+      else if (difference.oracle.needsRepetition)
+        this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
+      // Somebody may have restarted the server while it handled one of goldeneye's own statements.
+      else if (isOwnStatement(waiting) || this.count >= countMax) {
+        if (!listed.has(symptom)) this.record.seen(difference, textOf(difference), from)
+        listed.add(symptom)
+      } else {
+        const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
+        this.untriaged.set(symptom, reported)
+        for (const one of alike) this.record.again(reported, one)
+      }
     }
   }
 
@@ -305,22 +311,19 @@ export class Findings {
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {
     const [difference, ...others] = this.differencesIn(trial).all
-    if (difference) this.asSeen({ difference, others, trial, from }, observed)
+    if (difference) this.reportUnrepeatable({ difference, others, trial, from }, observed)
   }
 
-  private asSeen(waiting: WaitingDifference, observed: string, like?: string): void {
-    const { trial, from, difference } = waiting
-    const { oracle, mismatch } = difference
-    const { sides } = this
-    const { concurrent } = trial.evidence
-    const whole = { trial, oracle, mismatch }
-    const found = concurrent ? storyOf(whole, concurrent) : upToMismatch(whole, sides)
-    const plan = concurrent?.plan
-    const finding = findingOf(found, { from: this.originOf(from), sides, plan, observed })
-    const cause = like ?? finding.id
-    this.ids.add(cause)
-    this.causes.addSeen(cause, difference.key)
-    this.record.finding(finding, cause, waiting)
+  private reportUnrepeatable(waiting: WaitingDifference, observed: string): void {
+    this.repeats.addSymptom(this.reportUnreduced(waiting, observed), waiting.difference.key)
+  }
+
+  private reportUnreduced(waiting: WaitingDifference, observed: string): string {
+    const from = this.originOf(waiting.from)
+    const finding = buildUnreduced(waiting, { from, sides: this.sides, observed })
+    this.ids.add(finding.id)
+    this.record.finding(finding, finding.id, waiting)
+    return finding.id
   }
 
   /** The rest of a case must leave out the step that ends the server, and not the one that found it gone. */
@@ -329,53 +332,59 @@ export class Findings {
     return { trial, blockedAt: at >= 0 && blockedAt !== undefined ? at : blockedAt }
   }
 
-  private async lookInto(seen: WaitingDifference): Promise<Cause | undefined> {
+  private async lookInto(seen: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
     const { sides, options } = this
     const { from } = seen
-    const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
     // Other cases may have run since this one.
     const name = options.isFile ? '' : `${from.workload} #${from.index}: `
     const tell = (phase: string) => options.tell?.(`${name}${phase}`)
-    const investigation = { ...options, settings, tell }
+    const investigation = { ...this.limitInvestigation(seen, limitMs), tell }
     const where = { sides, known: options.known, investigation }
     const ended = await untilReached(sides, options.signal, () => endsAfterAnswer(seen, where))
-    if (!ended) return new Investigator(seen, this.placeOf(seen), investigation).run()
+    if (!ended) return new Investigator(seen, this.placeOf(seen, limitMs), investigation).run()
     this.endings.add(ended.trial.evidence.plan.steps.at(-2))
-    const cause = ended.difference.known ?? this.explaining(ended.difference)
+    const cause = ended.difference.known ?? this.repeats.find(ended.difference)
     if (cause) this.again(cause, ended)
-    return cause ?? new Investigator(ended, this.placeOf(ended), investigation).run()
+    return cause ?? new Investigator(ended, this.placeOf(ended, limitMs), investigation).run()
   }
 
-  private placeOf(waiting: WaitingDifference): InvestigatorPlace {
-    const { sides, options, causes, writes, stale } = this
+  private limitInvestigation({ difference }: WaitingDifference, limitMs: number): Investigation {
+    const { options } = this
+    const { nowMs, known, baseline } = options
+    const settings = { ...this.settings, keepsLostCommits: this.losses.isInvestigated }
+    // A half-finished reduction of a known difference would fail a run that should pass.
+    const decidesVerdict = this.count === 0 && (!known.isEmpty || baseline !== undefined)
+    const needsAllRuns = decidesVerdict || difference.oracle.needsRepetition
+    if (limitMs >= options.reduceBudgetMs || needsAllRuns) return { ...options, settings }
+    const deadlineMs = nowMs() + TRIAGE_PER_REDUCTION * limitMs
+    return {
+      ...options,
+      settings: applyDeadline(settings, () => nowMs() > deadlineMs),
+      reduceBudgetMs: limitMs,
+      confirm: Math.min(options.confirm, 1),
+    }
+  }
+
+  private placeOf(waiting: WaitingDifference, limitMs: number): InvestigatorPlace {
+    const { sides, options, stale } = this
     const { from } = waiting
     return {
-      ...{ sides, known: options.known, causes, writes, stale, origin: this.originOf(from) },
+      ...{ sides, known: options.known, stale, origin: this.originOf(from) },
       consider: (trial) => this.consider(trial, from, true),
-      explaining: (one) => one.known ?? this.explaining(one),
-      counts: (cause) => typeof cause === 'string' && this.ids.has(cause),
+      explaining: (one) => one.known ?? this.repeats.find(one),
       lookInto: async (one) => {
         const like = this.queue.takeLike(one)
-        return like && this.causeOf(like)
+        return like && this.triage(like, limitMs)
       },
       again: (cause) => this.again(cause, waiting, true),
-      asForm: (cause) => this.asForm(cause, waiting),
       follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
-      tell: (cause, told) => this.record.finding(told, cause, waiting),
       conclude: (result) => this.conclude(waiting, result),
     }
   }
 
-  private asForm(cause: Cause, waiting: WaitingDifference): void {
-    const { key } = waiting.difference
-    if (typeof cause !== 'string') this.options.known.learn(key, cause)
-    else if (this.ids.has(cause)) this.causes.addForm(cause, key)
-    this.again(cause, waiting)
-  }
-
-  /** Logs the wrong rows after a wrong write, and the wrong end state, under their cause, so that `known add` accepts these answers, too. */
+  /** Logs the wrong rows after an accepted write, and the wrong end state, under that known difference. */
   private follows(
-    cause: Cause,
+    cause: KnownOccurrence['known'],
     seen: Pick<SeenDifference, 'trial' | 'from'>,
     fromStep: number,
   ): void {
@@ -397,7 +406,7 @@ export class Findings {
     const { difference, from } = waiting
     if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
-    if (often) return void this.asSeen(waiting, often, this.causes.lastLike(difference.key))
+    if (often) return void this.reportUnrepeatable(waiting, often)
     const smallest = keyOfFinding(conclusion, this.sides)
     const known = this.options.known.ofFinding(conclusion, smallest)
     this.options.known.learn(difference.key, known)
@@ -406,29 +415,19 @@ export class Findings {
       return known
     }
     // It proves nothing about others that look like it, and none of them is left out.
-    if (conclusion.status === 'unconfirmed')
+    if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined)
       return void this.record.finding(conclusion, conclusion.id, waiting)
-    const isElsewhere = elsewhereText({ blame: conclusion.attribution?.blame }) !== undefined
-    const causes = isElsewhere ? this.elsewhere : this.causes
-    const failed = isElsewhere ? undefined : this.failedBefore(conclusion)
-    const cause = failed ?? causes.add(conclusion, difference.key, smallest)
-    if (!isElsewhere) this.ids.add(cause)
-    this.record.finding(conclusion, cause, waiting)
-    this.learn(difference, cause)
-    return cause
-  }
-
-  /** If rows are wrong because a step failed with a known error, or the subject went on after its error, the cause of that. */
-  private failedBefore({ trial, write }: Finding): string | undefined {
-    if (!write) return undefined
-    const comparing = this.options.oracles.filter((one) => !one.judgesSubjectAlone)
-    const { all } = this.differencesIn(judged(trial.evidence, this.sides, comparing))
-    const failed = all.find(
-      (one) =>
-        one.mismatch.stepIndex === write.stepIndex &&
-        ((one.key.kind === 'outcome' && errorOf(one.key)) || one.key.fault === GOES_ON),
-    )
-    return failed && this.causes.explaining(failed)
+    const { id, attribution, reduction, case: reduced } = conclusion
+    const elsewhere = elsewhereText({ blame: attribution?.blame })
+    const isMinimal = reduction?.minimal === true
+    const member = { id, key: smallest, plan: reduced.plan, isMinimal, elsewhere }
+    const group = this.duplicates.add(member)
+    this.repeats.addMismatch(id, difference)
+    this.repeats.addReduced(member)
+    if (elsewhere === undefined) this.ids.add(group)
+    this.record.finding(conclusion, group, waiting)
+    this.learn(difference, id)
+    return id
   }
 
   private originOf(from: CaseId): CaseId | undefined {
@@ -436,9 +435,11 @@ export class Findings {
   }
 
   /** The status of a server that never reports a transaction is not compared any more. Any other may have more wrong ones. */
-  private learn({ key }: CaseDifference, cause: string): void {
+  private learn({ key }: CaseDifference, id: string): void {
     if (key.kind !== 'status' || this.isStatusTold) return
-    this.causes.addKind('status', cause)
+    // These could not be reproduced once the status is no longer compared.
+    for (const { difference } of this.queue.all)
+      if (difference.key.kind === 'status') this.repeats.addMismatch(id, difference)
     this.sides.profile = { ...this.sides.profile, status: 'untold' }
   }
 }

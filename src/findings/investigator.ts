@@ -1,17 +1,12 @@
-import { causeOf } from '../model/diagnoses.js'
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
-import { elsewhereText } from '../report/findings.js'
-import { unlessCutShort } from '../trial/cut-short.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
 import { imitatedFault } from './attribution/diagnosis.js'
-import type { Causes } from './causes.js'
 import { type CaseDifference, differencesIn } from './differences.js'
-import { WriteKind } from './identity/write-kind.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
 import {
   type Investigation,
@@ -33,8 +28,8 @@ import { upToMismatch } from './investigate/up-to-mismatch.js'
 import { orWrongCheck } from './investigate/wrong-check.js'
 import { isStillWrong, withWrite, wrongWriteOf } from './investigate/wrong-write.js'
 import { isolated } from './isolate.js'
-import { mayFollowWrite } from './looks.js'
 import type { WaitingDifference } from './queue.js'
+import { mayFollowWrite } from './symptoms.js'
 import { isSureAtOnce } from './unanswered.js'
 
 /**
@@ -46,19 +41,10 @@ const PATIENCE_FOR_KNOWN = 5
 /** The id of a finding, or the known difference that accepts it. */
 export type Cause = string | KnownCase
 
-/** Writes that leave wrong rows, which later statements only show. */
-export interface WrongWrite {
-  readonly cause: Cause
-  readonly kind: WriteKind
-}
-
 /** The run for which a difference is looked into. */
 export interface InvestigatorPlace {
   readonly sides: Sides
   readonly known: KnownDifferences
-  readonly causes: Causes
-  /** The investigator adds those that it finds. */
-  readonly writes: WrongWrite[]
   /** The questions that were asked, each with its cause; undefined where the answers were right. */
   readonly stale: Map<Staleness, Cause | undefined>
   /** The case that a finding names as its origin. */
@@ -67,23 +53,17 @@ export interface InvestigatorPlace {
   readonly consider: (trial: Trial) => Promise<unknown>
   /** The cause of a difference, if it is known without a run. */
   readonly explaining: (difference: CaseDifference) => Cause | undefined
-  /** Whether a cause fails the run. */
-  readonly counts: (cause: Cause) => boolean
   /** Looks into a difference of a further trial out of turn. */
   readonly lookInto: (difference: CaseDifference) => Promise<Cause | undefined>
-  /** Counts the difference as a consequence of its cause. */
+  /** Logs the difference as an occurrence of a finding or known difference. */
   readonly again: (cause: Cause) => void
-  /** Counts the difference as another form of its cause, which explains that form from now on. */
-  readonly asForm: (cause: Cause) => void
-  /** Counts the wrong rows of a trial, from a step on, with the cause that has left them. */
-  readonly follows: (cause: Cause, trial: Trial, fromStep: number) => void
-  /** Reports the difference as it was seen, beside its cause. */
-  readonly tell: (cause: string, told: Finding) => void
+  /** Logs the wrong rows of a trial, from a step on, under the known difference that left them. */
+  readonly follows: (known: KnownCase, trial: Trial, fromStep: number) => void
   /** Takes the result. Gives its cause, where it is accepted or a finding that may explain others. */
   readonly conclude: (result: InvestigationResult) => Cause | undefined
 }
 
-/** Looks into one difference, and runs as little as the causes that are known allow. */
+/** Triages one mismatch: checks whether a known difference covers it, then confirms, reduces and attributes it. */
 export class Investigator {
   private readonly investigation: Investigation
 
@@ -92,70 +72,47 @@ export class Investigator {
     private readonly place: InvestigatorPlace,
     investigation: Investigation,
   ) {
-    const isBriefIfFlaky = place.causes.fleeting(waiting.difference.key) !== undefined
     const isExplained = (one: CaseDifference) =>
-      (place.known.find(one.key) ?? place.causes.explaining(one)) !== undefined
-    const all = repeating({ ...investigation, isBriefIfFlaky, isExplained }, waiting.trial)
+      (place.known.find(one.key) ?? place.explaining(one)) !== undefined
+    const all = repeating({ ...investigation, isExplained }, waiting.trial)
     this.investigation = withShortTimeout(this.found, all)
   }
 
   async run(): Promise<Cause | undefined> {
     const { place, found } = this
     if (found.trial.evidence.concurrent) return this.ofClients()
-    const ofLiteral = await this.reached(() => this.literalCause())
-    if (ofLiteral) {
-      place.asForm(ofLiteral)
-      return ofLiteral
-    }
-    const diagnosed = await this.reached(() => this.diagnosedCause())
-    if (diagnosed) {
-      place.again(diagnosed)
-      return diagnosed
+    const known =
+      (await this.reached(() => this.findKnownLiteral())) ??
+      (await this.reached(() => this.findKnownDiagnosis()))
+    if (known) {
+      place.again(known)
+      return known
     }
     for (const one of STALENESSES) {
       const stale = await this.reached(() => this.staleCause(one))
       if (stale) return stale
     }
-    return (await this.followsFrom(place.writes)) ?? this.concluded()
+    return (await this.findKnownWrite()) ?? this.concluded()
   }
 
   private async concluded(): Promise<Cause | undefined> {
-    const result = await this.reached(() => this.investigated())
-    const cause = this.place.conclude(result)
-    if (typeof cause === 'string' && result.kind === 'finding') await this.lookBehind(result, cause)
-    return cause
+    return this.place.conclude(await this.reached(() => this.investigated()))
   }
 
-  /** Concurrent clients cannot be reduced, and a replay of their statements can. They are counted with the cause that it shows. */
+  /** Concurrent clients cannot be reduced, but a serial replay of their statements can. Its mismatches join the queue. */
   private async ofClients(): Promise<Cause | undefined> {
-    const { place, found, investigation } = this
+    const { place, found } = this
     const kind = found.mismatch.mismatch
-    // An error or an outage says nothing that its replay does not.
-    if (!isOfRows(kind)) return (await this.shownBy(oneAfterAnother)) ? undefined : this.concluded()
-    const brief = { ...investigation, isBriefIfFlaky: true }
-    const told = await investigate(found, place.origin, place.sides, brief)
-    if (told.kind !== 'finding' || this.accepting(told)) return place.conclude(told)
-    const cause = await unlessCutShort(async () => {
-      const alone = await this.causeIn(oneAfterAnother)
-      const { key } = this.waiting.difference
-      const any =
-        alone ??
-        place.causes.behindClients(told.case.plan, key) ??
-        (await this.causeIn(interleaved))
-      // This cause is only likely. If it is accepted or in the baseline, what the clients have shown must still fail the run.
-      return any && place.counts(any) ? any : alone
-    })
-    const isTold = typeof cause === 'string' && gravityOf(kind) === 0
-    // Only the clients themselves show whether the baseline loses commits, too.
-    if (!cause || (isTold && !place.counts(cause))) return this.concluded()
-    if (isTold) place.tell(cause, told)
-    else place.again(cause)
-    return cause
-  }
-
-  private async causeIn(order: typeof interleaved): Promise<Cause | undefined> {
-    const shown = await this.shownBy(order)
-    return shown && (this.place.explaining(shown) ?? this.place.lookInto(shown))
+    const serial = await this.shownBy(oneAfterAnother)
+    const cause = serial && (place.explaining(serial) ?? (await place.lookInto(serial)))
+    const isReduced = serial?.key.kind === kind
+    if (cause && (isReduced || typeof cause !== 'string')) {
+      place.again(cause)
+      return cause
+    }
+    const own = await this.concluded()
+    if (!serial && isOfRows(kind) && typeof own === 'string') await this.shownBy(interleaved)
+    return own
   }
 
   /** A replay counts only if its difference has a known cause or shows twice. Then its differences are put into the queue. */
@@ -179,11 +136,11 @@ export class Investigator {
     return { trial, oracle: difference.oracle, mismatch: difference.mismatch }
   }
 
-  /** Selects the wrong value as a literal. If that differs in the same way and has a known cause, nothing is reduced. */
-  private async literalCause(): Promise<Cause | undefined> {
-    const { causes, known, sides, explaining } = this.place
+  /** Selects the wrong value as a literal, and returns the known difference that covers that query. */
+  private async findKnownLiteral(): Promise<KnownCase | undefined> {
+    const { known, sides } = this.place
     const { found } = this
-    if (found.mismatch.mismatch !== 'value' || (causes.isEmpty && known.isEmpty)) return undefined
+    if (found.mismatch.mismatch !== 'value' || known.isEmpty) return undefined
     const literals = literalsOf(found, sides.profile)
     if (literals.steps.length === 0) return undefined
     const trial = await this.tried(literals)
@@ -191,25 +148,24 @@ export class Investigator {
     const same = differencesIn(trial, sides.profile, known).all.find(
       (one) => wayOf({ ...one, trial }, sides.profile) === wanted,
     )
-    return same && explaining(same)
+    if (same?.known) known.learn(this.waiting.difference.key, same.known)
+    return same?.known
   }
 
-  /** A known cause with whose fault the reference gives the same wrong answer. Then the case need not be reduced. */
-  private async diagnosedCause(): Promise<Cause | undefined> {
-    const { causes, known, sides } = this.place
+  /** Returns the known difference with `cause=` whose bug makes the reference give the same wrong result. */
+  private async findKnownDiagnosis(): Promise<KnownCase | undefined> {
+    const { known, sides } = this.place
     const { evidence, mismatch, oracle } = this.waiting.difference
-    const isAny = causes.hasDiagnosis || known.hasDiagnosis
-    if (!isAny || isSureAtOnce(mismatch) || oracle.judgesSubjectAlone) return undefined
+    if (!known.hasDiagnosis || isSureAtOnce(mismatch) || oracle.judgesSubjectAlone) return undefined
     const found = upToMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
     // The status shows whether a BEGIN had an effect, so it must not be masked.
     const { subject, ...rest } = found.trial.evidence
     const asRun = this.waiting.trial.evidence.subject.records
     const records = subject.records.map((one, at) => ({ ...one, status: asRun[at]?.status }))
     const trial = { evidence: { ...rest, subject: { ...subject, records } }, verdicts: [] }
-    const diagnosed = (one: string) => known.diagnosed(one) ?? causes.diagnosed(one)
-    const isKnown = (one: string) => diagnosed(one) !== undefined
+    const isKnown = (one: string) => known.diagnosed(one) !== undefined
     const diagnosis = await imitatedFault({ ...found, trial }, sides, this.investigation, isKnown)
-    return diagnosis && diagnosed(diagnosis)
+    return diagnosis === undefined ? undefined : known.diagnosed(diagnosis)
   }
 
   private async investigated(): Promise<InvestigationResult> {
@@ -219,7 +175,7 @@ export class Investigator {
     const { oracles } = alone
     const mayBeKnown = known.mayBecomeKnown(this.waiting.difference.key)
     const reduceBudgetMs = investigation.reduceBudgetMs * PATIENCE_FOR_KNOWN
-    const patient = mayBeKnown && { reduceBudgetMs, isBriefIfFlaky: false }
+    const patient = mayBeKnown && { reduceBudgetMs }
     const how = { ...investigation, oracles, ...patient }
     const found = await investigate(alone, origin, sides, how)
     if (found.kind !== 'finding' || (mayBeKnown && this.accepting(found))) return found
@@ -229,13 +185,13 @@ export class Investigator {
   }
 
   /**
-   * Counts the difference with a known cause that leaves wrong rows, if such a write of its case does so. The case then runs
+   * Returns the known difference with `after=` whose write has left wrong rows in this case. The case then runs
    * without those writes, so that another fault in it still shows.
    */
-  private async followsFrom(writes: readonly WrongWrite[]): Promise<Cause | undefined> {
+  private async findKnownWrite(): Promise<KnownCase | undefined> {
     const { difference, trial } = this.waiting
     if (!mayFollowWrite(difference.key)) return undefined
-    const write = await this.reached(() => this.wrongOf(writes))
+    const write = await this.reached(() => this.findWrongWrite())
     if (!write) return undefined
     this.place.follows(write.cause, trial, write.stepIndex)
     await this.place.consider(await this.tried(write.kind.leftOutOf(trial.evidence.plan)))
@@ -264,15 +220,16 @@ export class Investigator {
     if (asked) place.stale.set(staleness, await this.reported(staleness, { ...waiting, ...asked }))
     const cause = place.stale.get(staleness)
     if (!cause) return undefined
-    place.follows(cause, trial, difference.mismatch.stepIndex ?? Infinity)
+    if (typeof cause === 'string') place.again(cause)
+    else place.follows(cause, trial, difference.mismatch.stepIndex ?? Infinity)
     await place.consider(without)
     return cause
   }
 
   /** Earlier versions have accepted a stale answer by its smallest statement, or by the write before it. */
   private async acceptedAsItIs(): Promise<Cause | undefined> {
-    const { known, writes, conclude } = this.place
-    const write = await this.followsFrom(writes.filter(({ cause }) => typeof cause !== 'string'))
+    const { known, conclude } = this.place
+    const write = await this.findKnownWrite()
     if (write || !known.mayBecomeKnown(this.waiting.difference.key)) return write
     const own = await this.investigated()
     return own.kind === 'finding' && this.accepting(own) ? conclude(own) : undefined
@@ -281,39 +238,22 @@ export class Investigator {
   private async reported(staleness: Staleness, asked: WaitingDifference) {
     const { place, investigation } = this
     const alone = await isolated(asked, { ...place, investigation })
-    const how = { ...investigation, oracles: alone.oracles, isBriefIfFlaky: false }
+    const how = { ...investigation, oracles: alone.oracles }
     const found = await investigate(alone, place.origin, place.sides, how)
     if (found.kind !== 'finding') return undefined
     const finding = asStale(staleness, found, this.waiting.trial.evidence.plan)
     return place.conclude(await triedOnBaseline(finding, how))
   }
 
-  private async wrongOf(writes: readonly WrongWrite[]) {
+  private async findWrongWrite() {
     const search = { sides: this.place.sides, investigation: this.investigation }
-    for (const { cause, kind } of writes) {
+    for (const [cause, kind] of this.place.known.writes) {
       const stepIndex = await wrongWriteOf(kind, this.found, search)
       // Once an accepted fault is mended, it must not stand for a new one of such writes.
-      const isThere = () => typeof cause === 'string' || isStillWrong(kind, search)
-      if (stepIndex !== undefined && (await isThere())) return { cause, kind, stepIndex }
+      if (stepIndex !== undefined && (await isStillWrong(kind, search)))
+        return { cause, kind, stepIndex }
     }
     return undefined
-  }
-
-  /** Every query that reads what a wrong write has left differs. So the write is remembered, and the case runs without it. */
-  private async lookBehind(finding: Finding, cause: string): Promise<void> {
-    const { place } = this
-    const { write, reduction, attribution } = finding
-    if (!write) return
-    const isMinimal = reduction?.minimal === true
-    const kind = new WriteKind(finding.case.plan, write.stepIndex, isMinimal)
-    // A diagnosis says more than a plain write, which must not stand for other writes that are lost.
-    if (causeOf(attribution?.diagnosis) && !kind.isTelling) return
-    // What a baseline shows as well must not explain what a change has broken in other cases.
-    if (!elsewhereText({ ...attribution })) place.writes.push({ cause, kind })
-    // The answers of a smallest case are equal for many faults, so they are logged only where `known add` cannot name the write.
-    if (!isMinimal || !kind.isTelling)
-      place.follows(cause, await this.tried(finding.case.plan), write.stepIndex)
-    await this.followsFrom([{ cause, kind }])
   }
 
   private tried(plan: Plan): Promise<Trial> {

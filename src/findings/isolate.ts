@@ -27,7 +27,7 @@ export interface Isolated extends FoundMismatch {
  * those, at the same step or where neither shows it, the oracles are made to ignore.
  */
 export async function isolated(
-  { difference, others, trial }: WaitingDifference,
+  { difference, others, trial }: Omit<WaitingDifference, 'from'>,
   place: LookPlace,
 ): Promise<Isolated> {
   const { plan } = trial.evidence

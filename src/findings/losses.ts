@@ -15,6 +15,7 @@ import { culprit } from './identity/signature.js'
 import { foundLoss, lossMismatch, lostStatement, observedText } from './loss.js'
 import { behind, isUnsentAlone } from './own-losses.js'
 import type { WaitingDifference } from './queue.js'
+import { DeadlinePassed } from './trial-deadline.js'
 import { isSureAtOnce, isUnanswered, unanswered } from './unanswered.js'
 
 /** After this many lost connections with the endpoint reachable at once, its statements end sessions, not its process. */
@@ -120,7 +121,10 @@ export class Losses {
   /** Looks into a difference. If the server may have ended by it, what is lost meanwhile is no news. */
   async during<T>(waiting: WaitingDifference, act: () => Promise<T>): Promise<T> {
     if (isSureAtOnce(waiting.difference.mismatch)) this.investigated = waiting
-    const result = await act()
+    const result = await act().catch((error: unknown) => {
+      if (error instanceof DeadlinePassed) this.investigated = undefined
+      throw error
+    })
     this.investigated = undefined
     return result
   }
@@ -158,7 +162,7 @@ export class Losses {
     const lost = await this.beyond([], settings)
     return [...interrupted, ...lost, ...queue]
       .filter(({ difference }) => isSureAtOnce(difference.mismatch))
-      .filter((waiting) => !isOwn(waiting) || !this.isOutlived(waiting))
+      .filter((waiting) => !isOwnStatement(waiting) || !this.isOutlived(waiting))
       .map((waiting) => {
         const isLast = interrupted.includes(waiting) || !this.isOutlived(waiting)
         const isFatal = isLast && because instanceof TargetLost
@@ -190,11 +194,11 @@ export class Losses {
 /** A statement of goldeneye's own has no timestamps, so the step before it gives the time. */
 function completedNsOf(waiting: WaitingDifference): bigint {
   const { evidence, mismatch } = waiting.difference
-  const stepIndex = (mismatch.stepIndex ?? -1) - Number(isOwn(waiting))
+  const stepIndex = (mismatch.stepIndex ?? -1) - Number(isOwnStatement(waiting))
   return evidence.subject.records[stepIndex]?.completedNs ?? 0n
 }
 
-function isOwn({ difference: { evidence, mismatch } }: WaitingDifference): boolean {
+export function isOwnStatement({ difference: { evidence, mismatch } }: WaitingDifference): boolean {
   return evidence.plan.steps[mismatch.stepIndex ?? -1]?.session === OWN_SESSION
 }
 

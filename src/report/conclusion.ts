@@ -7,13 +7,7 @@ import { type CheckSummary, hasFailed } from './checks/check-summary.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { TextColour } from './console/paint.js'
 import type { Claim, CountedReason, EventOf } from './events.js'
-import {
-  acceptedWith,
-  elsewhereText,
-  type FindingSummary,
-  isCounted,
-  withCause,
-} from './findings.js'
+import { elsewhereText, type FindingSummary, isCounted, withCause } from './findings.js'
 import { type KnownSummary, seenKnown } from './known.js'
 import { formatCount, percent, plural } from './numbers.js'
 import { onBoth, type WithReference } from './on-both.js'
@@ -110,8 +104,7 @@ function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | unde
 /** How the next run ends well although findings are not mended yet. One that was seen only once cannot be accepted. */
 function howToAccept(findings: readonly FindingSummary[]): string | undefined {
   const all = withCause(findings).filter(({ status }) => status !== 'unconfirmed')
-  const implied = new Set(all.flatMap((one) => acceptedWith(one, findings)))
-  const ids = all.flatMap((one) => (implied.has(one) ? [] : one.id))
+  const ids = all.map(({ id }) => id)
   if (ids.length === 0) return undefined
   const what = ids.length === 1 ? 'it' : 'them'
   const command = `npx goldeneye known add ${ids.join(' ')} --issue URL --reason "..."`

@@ -297,6 +297,7 @@ const findingClosed = z.object({
       format: z.enum(VALUE_FORMATS).optional(),
       limit: z.string().optional(),
       fault: z.string().optional(),
+      edge: z.string().optional(),
       change: z.string().optional(),
       uses: listOf(z.string()).optional(),
     })
@@ -325,6 +326,8 @@ const findingSeen = z.object({
   shows: z.string().optional(),
   /** The kind of the statement that showed it so: `ROLLBACK`. */
   at: z.string().optional(),
+  /** The SQL with the mismatch. */
+  statement: z.string().optional(),
   /** Names the answers that showed it, as in finding-closed. */
   answers: z.string().optional(),
 })

@@ -22,12 +22,17 @@ export interface FindingSummary
   readonly reduced: Omit<FactsOf<'finding-reduced'>, 'finding'> | undefined
   /** Every case that showed it, the oldest first. */
   readonly seen: readonly Occurrence[]
+  /** The SQL of further occurrences. Absent in older logs. */
+  readonly statements?: readonly (Occurrence & { readonly sql: string })[]
   readonly shows: readonly string[]
   /** The kinds of the statements that showed it as its smallest case does. */
   readonly seenAt: readonly string[]
   /** The names of the answers that showed it, by which a later run recognises them. Empty in older logs. */
   readonly answers: readonly string[]
 }
+
+/** `observed` of a finding that the run had no time to confirm and reduce. The event log stores this text. */
+export const NOT_TRIAGED = 'not reduced yet'
 
 /** What another engine or endpoint shows as well makes no run fail: by what the votes blame, how reports say so. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
@@ -42,7 +47,7 @@ export function elsewhereText({ blame = '' }: Pick<FindingSummary, 'blame'>): st
 /** Why a finding does not make a run fail. */
 export function uncountedText(finding: FindingSummary): string {
   const { cause } = finding
-  return elsewhereText(finding) ?? (cause ? `counted with ${cause}` : 'not seen again')
+  return elsewhereText(finding) ?? (cause ? `probably a duplicate of ${cause}` : 'not seen again')
 }
 
 /** Whether a finding makes a run fail. */
@@ -58,22 +63,6 @@ export function isCounted(
 export function withCause(findings: readonly FindingSummary[]): readonly FindingSummary[] {
   const causes = new Set(findings.filter(isCounted).map(({ id }) => id))
   return findings.filter(({ id, cause }) => causes.has(cause ?? id))
-}
-
-/**
- * The other forms of a finding, which `known add` accepts with it. One that is graver has to be named, because that both have one
- * cause is not proven. One that was seen only once cannot be accepted.
- */
-export function acceptedWith(
-  first: FindingSummary,
-  all: readonly FindingSummary[],
-): readonly FindingSummary[] {
-  return all.filter(
-    (one) =>
-      one.cause === first.id &&
-      one.status !== 'unconfirmed' &&
-      findingGravity(one) >= findingGravity(first),
-  )
 }
 
 /**
@@ -102,12 +91,13 @@ export function groupFindings(events: readonly RunEvent[]) {
   for (const event of events) {
     const finding = event.type === 'finding-seen' ? byId.get(event.id) : undefined
     if (event.type !== 'finding-seen' || !finding) continue
-    const { workload, index, answers = [] } = event
+    const { workload, index, answers = [], statement: sql } = event
     const isSeen = finding.seen.some((one) => one.workload === workload && one.index === index)
     const seen = isSeen ? finding.seen : [...finding.seen, { workload, index }]
     byId.set(event.id, {
       ...withWay(finding, event),
       seen,
+      ...(sql && { statements: [...(finding.statements ?? []), { workload, index, sql }] }),
       answers: [...new Set(finding.answers.concat(answers))],
     })
   }
@@ -119,9 +109,11 @@ export function groupFindings(events: readonly RunEvent[]) {
     const at = step?.driver ? undefined : kindOfText(step?.text)
     byId.set(first.id, withWay(first, { shows: waysOf(sighting), at }))
   }
-  // A cause is as grave as the gravest finding that it explains.
+  // A group is as severe as its most severe member. Among equals, reduced findings come first.
+  const isWaiting = ({ observed }: FindingSummary) => Number(observed === NOT_TRIAGED)
   const gravest = [...byId.values()].toSorted(
-    (one, other) => findingGravity(one) - findingGravity(other),
+    (one, other) =>
+      findingGravity(one) - findingGravity(other) || isWaiting(one) - isWaiting(other),
   )
   const all = [...new Set(gravest.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
   // What makes the run fail comes first, the gravest before the others.
@@ -211,14 +203,20 @@ function trustIn(finding: FindingSummary): number {
   return finding.observed === undefined ? TRUST[finding.status] : 1
 }
 
-/** Chooses between two cases with the same fingerprint: the better confirmed one, then the smaller, then the older. */
+/** Chooses between two cases with the same fingerprint: the better confirmed one, then the one with an ordinary value, then the smaller, then the older. */
 function represent(older: FindingSummary | undefined, newer: FindingSummary): FindingSummary {
   if (!older) return newer
-  const trust = trustIn(newer) - trustIn(older)
+  // A case that fails the run must not be hidden by one with the same id that does not.
+  const counts = (one: FindingSummary) => Number(isCounted({ ...one, cause: undefined }))
+  const isOrdinary = (one: FindingSummary) => Number(one.sighting?.edge === undefined)
+  const trust =
+    counts(newer) - counts(older) ||
+    trustIn(newer) - trustIn(older) ||
+    isOrdinary(newer) - isOrdinary(older)
   const better = trust > 0 || (trust === 0 && newer.case.length < older.case.length)
   return {
     ...(better ? newer : older),
-    cause: older.cause,
+    cause: counts(newer) > counts(older) ? newer.cause : older.cause,
     seen: uniqueCases([...older.seen, ...newer.seen]),
     answers: [...new Set([...older.answers, ...newer.answers])],
   }

@@ -13,7 +13,7 @@ import { moreWorkersText } from './more-workers.js'
 import { formatCount, formatDuration, plural } from './numbers.js'
 import { onBoth } from './on-both.js'
 import type { RunSummary } from './summary.js'
-import { visible } from './visible.js'
+import { oneLine, visible } from './visible.js'
 import {
   changeText,
   clientLines,
@@ -61,6 +61,7 @@ export function remarksOf(
   const isShort = place === 'terminal'
   const isUnchecked = summary.ignored.some(({ what }) => what === WITHOUT_PROFILE.what)
   return filled([
+    ['Workloads that did not run', [describeIdleWorkloads(summary)], '! ', 'info'],
     // Pages have all of each finding.
     ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
     ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
@@ -86,7 +87,7 @@ export function remarksOf(
     ['Mended', summary.mended.map(mendedText), '', 'ok'],
     ['Not executed', summary.skipped.map(countText), 'not executed: '],
     ['Sent as simple queries', summary.simplified.map(countText), 'sent as a simple query: '],
-    ['Same cause', summary.groups.map(groupText), ''],
+    ['Probable duplicates', summary.groups.map(groupText), ''],
     [
       'Coverage',
       coverageLines(summary, isShort ? NAMES_ON_TERMINAL : Number.POSITIVE_INFINITY),
@@ -109,6 +110,17 @@ function filled(rows: readonly Row[]): readonly Remarks[] {
     const lines = all.filter((line) => line !== undefined)
     return lines.length > 0 ? [{ title, lines, mark, tone }] : []
   })
+}
+
+/** Names the selected workloads that finished no case. Those that need a run of their own are listed as left out. */
+function describeIdleWorkloads({ started, workloads, notRun }: RunSummary): string | undefined {
+  // Only `run` has this setting. Other commands list their files as workloads.
+  if (started.config.seed === undefined) return undefined
+  const listed = new Set([...workloads, ...notRun].map(({ workload }) => workload))
+  const idle = started.workloads.filter((name) => !listed.has(name))
+  return idle.length > 0
+    ? `${plural(idle.length, 'workload')} finished no case: ${idle.join(', ')}`
+    : undefined
 }
 
 /** Names each workload of which more than half fails on both sides: that they agree proves little then. */
@@ -171,6 +183,7 @@ export function findingRemarks(
   return filled([
     ['What mattered', matteredTexts(finding, MATTERED_MAX)],
     ['How far it reaches', reachLines(finding)],
+    ['Occurrences', listOccurrences(finding)],
     [
       'Ignored by the oracle',
       finding.mismatch.ignored.map(({ what, because }) => `${what}: ${because}`),
@@ -184,11 +197,22 @@ export function findingRemarks(
         reducedText(finding),
         attribution && `votes: ${attribution}`,
         signature.length > 0 ? `named by: ${signature.join(' | ')}` : undefined,
-        group && (group.id === id ? groupText(group) : `its cause is probably that of ${group.id}`),
+        group && (group.id === id ? groupText(group) : `probably a duplicate of ${group.id}`),
         `goldeneye ${started.tool}, node ${started.node}, ${started.platform}`,
       ],
     ],
   ])
+}
+
+const OCCURRENCES_MAX = 50
+const OCCURRENCE_LENGTH_MAX = 300
+
+function listOccurrences({ statements = [] }: FindingSummary): readonly string[] {
+  const lines = statements
+    .slice(0, OCCURRENCES_MAX)
+    .map((one) => `${whereText(one)}: ${clip(oneLine(one.sql), OCCURRENCE_LENGTH_MAX)}`)
+  const rest = statements.length - lines.length
+  return rest > 0 ? [...lines, `and ${formatCount(rest)} more, all in report.json`] : lines
 }
 
 /** Lists the types and statements that a headline shortens to `and 24 others`. */

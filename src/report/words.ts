@@ -78,9 +78,9 @@ export function leftOpenTexts({ unfollowed, open, finished }: LeftOpen): readonl
   ]
 }
 
-/** Example: `GE-1 also shows as GE-2, GE-3`. */
+/** Example: `GE-1 has probable duplicates: GE-2, GE-3`. */
 export function groupText({ id, members }: FindingGroup): string {
-  return `${id} also shows as ${members.slice(1).join(', ')}`
+  return `${id} has probable duplicates: ${members.slice(1).join(', ')}`
 }
 
 type WithFiles = Pick<RunSummary, 'findings' | 'started'>

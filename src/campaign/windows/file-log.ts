@@ -21,7 +21,7 @@ export class FileLog extends FindingsLog {
 
   override finding(finding: Finding, cause: string, waiting: WaitingDifference): void {
     super.finding(finding, cause, waiting)
-    this.count(cause, 0)
+    this.count(finding.id, 0)
   }
 
   /** All of them are in one case, so only their number is told, in the end. */

@@ -9,7 +9,7 @@ import { isRead } from '../../sql/statement-kind.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
 import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
-import { signOf } from '../looks.js'
+import { suggestDiagnosis } from '../symptoms.js'
 import { covers } from './covers.js'
 import { type KnownCase, stepAfter } from './load.js'
 
@@ -87,11 +87,16 @@ export class KnownDifferences {
    * `match` does: any INSERT that counts wrong rows has the same. All else that `match` says must hold, because a person may have changed it.
    */
   ofFinding(
-    { id, status, attribution }: Pick<Finding, 'id' | 'status' | 'attribution'>,
+    {
+      id,
+      status,
+      observed,
+      attribution,
+    }: Pick<Finding, 'id' | 'status' | 'observed' | 'attribution'>,
     key: DifferenceKey,
   ): KnownCase | undefined {
-    if (status === 'unconfirmed') return undefined
-    const diagnosed = this.diagnosed(attribution?.diagnosis ?? signOf(key))
+    if (status === 'unconfirmed' && observed === undefined) return undefined
+    const diagnosed = this.diagnosed(attribution?.diagnosis ?? suggestDiagnosis(key))
     if (diagnosed || staleCause(attribution?.diagnosis)) return diagnosed
     return (
       this.find(key) ??
@@ -118,7 +123,10 @@ export class KnownDifferences {
   learn(key: DifferenceKey, known: KnownCase | undefined): void {
     const name = nameOf(key)
     const isTorn = this.learnt.has(name) && this.learnt.get(name) !== known
-    this.learnt.set(name, isTorn || (known?.known.match.cause && !signOf(key)) ? undefined : known)
+    this.learnt.set(
+      name,
+      isTorn || (known?.known.match.cause && !suggestDiagnosis(key)) ? undefined : known,
+    )
   }
 
   /** The plan without the queries whose answers are known to differ and can show nothing new. */
@@ -168,12 +176,13 @@ function breadth({ known: { match } }: KnownCase): number {
 function coversAllThatCanBeSeen({ known: { match } }: KnownCase): boolean {
   const { oracle, kinds, skeleton: shape, types, shows, limit, missing, change, uses } = match
   if (shape === ANY_STATEMENT || change !== undefined || uses !== undefined) return false
-  if ([types, match.format, limit, missing].some((part) => part !== undefined)) return false
+  if ([types, match.edge, match.format, limit, missing].some((part) => part !== undefined))
+    return false
   const isCrash = kinds !== 'any' && kinds.join() === 'crash'
   return isCrash || (kinds === 'any' && oracle === undefined && shows === undefined)
 }
 
 function nameOf(key: DifferenceKey): string {
   const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
-  return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing])
+  return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, key.edge])
 }

@@ -9,6 +9,8 @@ import { countRuns, type ReproductionCounts, together } from './confirm.js'
 import { findingOf } from './finding.js'
 import type { Investigation, InvestigationResult } from './investigate.js'
 
+const NOT_REPEATED = 'no repetition finished'
+
 /**
  * Concludes a mismatch that shows only while clients run concurrently. The whole run is repeated to confirm it.
  * The case is not reduced; an excerpt of its serial order shows what happened.
@@ -28,10 +30,12 @@ export async function concludeRun(
         : `it showed in ${runs.seen} of ${runs.of} runs, which may be chance`
     return { kind: 'doubtful', because: `${mismatch.summary}; ${doubt}` }
   }
+  const story = storyOf(found, concurrent)
+  if (runs.of === 1) return findingOf(story, { sides, from, plan, observed: NOT_REPEATED })
   // An outage that does not recur may have been a restart by an operator. An internal error is always the server's fault.
-  const isOpen = runs.of > 1 && isOutage(mismatch) && !mismatch.summary.startsWith(INVALIDATES)
+  const isOpen = isOutage(mismatch) && !mismatch.summary.startsWith(INVALIDATES)
   const counted = isOpen && runs.seen === 1 ? { ...runs, seen: 0, of: runs.of - 1 } : runs
-  return findingOf(storyOf(found, concurrent), { sides, from, plan, runs: counted })
+  return findingOf(story, { sides, from, plan, runs: counted })
 }
 
 /**
@@ -44,12 +48,12 @@ async function repeated(
   sides: Sides,
   investigation: Investigation,
 ): Promise<ReproductionCounts> {
-  const { signal, isBriefIfFlaky, confirm, nowMs, reduceBudgetMs } = investigation
+  const { signal, confirm, nowMs, reduceBudgetMs } = investigation
   const signature = signatureOf(found, sides.profile)
   const deadlineMs = nowMs() + reduceBudgetMs
   let runs: ReproductionCounts = { seen: 1, of: 1, instead: [], last: undefined }
   const isEnough = () =>
-    !found.oracle.needsRepetition && (isBriefIfFlaky || (runs.seen > 1 && nowMs() > deadlineMs))
+    found.oracle.needsRepetition ? runs.seen < runs.of : runs.seen > 1 && nowMs() > deadlineMs
   while (runs.of <= confirm && !signal.aborted && !isEnough()) {
     const once = { ...investigation, times: 1 }
     const again = await unlessCutShort(() => countRuns(plan, signature, sides, once))

@@ -56,8 +56,6 @@ export interface Investigation {
   readonly tell?: (phase: string) => void
   /** How many further runs a mismatch that was not seen again gets before it is given up. */
   readonly patientRuns?: number
-  /** A fault that comes and goes is known already. Then a flaky case is not reduced, and concurrent clients are not run again. */
-  readonly isBriefIfFlaky?: boolean
   /** Whether the run knows the cause of a difference. */
   readonly isExplained?: (difference: CaseDifference) => boolean
 }
@@ -106,13 +104,11 @@ export async function investigate(
   const startedMs = all.nowMs()
   const seen = { original: upToHere, signature, first, deadlineMs: startedMs + all.reduceBudgetMs }
   const easy = await inSimplest(found, seen, { sides, all })
-  const isBrief = !easy && all.isBriefIfFlaky && first.seen < first.of
-  const further = isBrief ? { ...investigation, reduceBudgetMs: 0 } : investigation
-  const small = easy ?? (await smaller(seen, sides, further))
+  const small = easy ?? (await smaller(seen, sides, investigation))
   const shrunk = small && isAskedLast ? await askedAtEnd(small, found.oracle, sides, all) : small
   const reduceMs = all.nowMs() - startedMs
   const start = { ...found, oracle: easy?.oracle ?? found.oracle }
-  return conclude(start, { ...seen, original, shrunk, reduceMs, sides }, further)
+  return conclude(start, { ...seen, original, shrunk, reduceMs, sides }, investigation)
 }
 
 async function askedAtEnd(
@@ -253,11 +249,9 @@ async function conclude(
   const runs = { ...counted, instead: first.instead }
   const finding = findingOf(shown, { sides, from: original.header.from, plan, runs, reduction })
   investigation.tell?.('asking whose fault it is')
-  // A case that stayed large goes with the known flaky fault. It gets no votes, because each would run all of it.
-  const isLarge = investigation.isBriefIfFlaky && !reduction?.minimal
   const isUnseen = !shrunk && isUnconfirmed(first)
   const attribution =
-    isUnseen || isLarge || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
+    isUnseen || investigation.reduceBudgetMs === 0 || found.oracle.readsLog
       ? undefined
       : await attribute({ ...shown, isFlaky: finding.status === 'flaky' }, sides, {
           ...investigation,

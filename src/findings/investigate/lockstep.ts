@@ -11,8 +11,8 @@ import { differencesIn, isSurvived } from '../differences.js'
 import { isOfReporting } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { LookPlace } from '../isolate.js'
-import { missedConflictOf } from '../looks.js'
 import type { WaitingDifference } from '../queue.js'
+import { isMissedConflict } from '../symptoms.js'
 import { isUnanswered } from '../unanswered.js'
 import { cutAfter } from './up-to-mismatch.js'
 
@@ -87,7 +87,7 @@ export async function interleaved(
   if (all.some((one) => isUnanswered(one.mismatch))) return undefined
   const difference = all.find(
     ({ key, known }) =>
-      !known && (isOfRows(key.kind) ? !isOfReporting(key) : missedConflictOf(key)),
+      !known && (isOfRows(key.kind) ? !isOfReporting(key) : isMissedConflict(key)),
   )
   if (!difference) return undefined
   // The sides have other transactions from there on, so later differences prove nothing.

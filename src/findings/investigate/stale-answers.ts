@@ -10,7 +10,7 @@ import type { Blame } from '../attribution/votes.js'
 import { type CaseDifference, differencesIn } from '../differences.js'
 import { idOf } from '../identity/fingerprint.js'
 import type { LookPlace } from '../isolate.js'
-import { isOfStored, mayFollowWrite } from '../looks.js'
+import { isOfStored, mayFollowWrite } from '../symptoms.js'
 import type { Finding } from './finding.js'
 
 /** How one of the faults in STALE is recognised. It looks different in every statement. */

@@ -60,8 +60,7 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
 }
 
 /** The subject may compute that query wrongly, or store what no text shows, such as the member of a UNION. */
-export const RIGHT_ROWS =
-  'a SELECT shows the right rows, and only the query for their digest differs'
+const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their digest differs'
 
 /** Whether the smallest case of a write still leaves wrong rows. */
 export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {

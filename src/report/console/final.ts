@@ -1,14 +1,24 @@
 import { LOOKS } from '../conclusion.js'
-import { type FindingSummary, isCounted } from '../findings.js'
+import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
+import { describeExpectedSource } from '../headline/expected-source.js'
 import { formatCount, formatDuration, plural } from '../numbers.js'
 import { type Remarks, remarksOf } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { visible } from '../visible.js'
-import { changeText, nextText, replayLines, statusText, titleOf, whereText } from '../words.js'
+import {
+  changeText,
+  formatEvidence,
+  nextText,
+  replayLines,
+  statusText,
+  titleOf,
+  whereText,
+} from '../words.js'
 import { findingText } from '../writers/finding-text.js'
 import { type Paint, painter, type TextColour } from './paint.js'
 
 const FINDINGS_SHOWN_MAX = 5
+const FINDINGS_LISTED_MAX = 20
 
 export interface FinalOptions {
   readonly color: boolean
@@ -17,10 +27,13 @@ export interface FinalOptions {
 
 export function finalSummary(summary: RunSummary, options: FinalOptions): readonly string[] {
   const paint = painter(options.color)
-  // Those that another finding explains are named with it.
-  const causes = summary.findings.filter(({ cause }) => cause === undefined)
-  const shown = causes.slice(0, FINDINGS_SHOWN_MAX)
-  const rest = causes.slice(FINDINGS_SHOWN_MAX)
+  const groups = summary.findings.filter(({ cause }) => cause === undefined)
+  const triaged = groups.filter(({ observed }) => observed !== NOT_TRIAGED)
+  // An unreduced case is too long to read on a terminal.
+  const shown = (triaged.some(isCounted) ? triaged : groups).slice(0, FINDINGS_SHOWN_MAX)
+  const others = groups.filter((one) => !shown.includes(one))
+  const rest = others.slice(0, FINDINGS_LISTED_MAX)
+  const [hidden, waiting] = [others.length - rest.length, groups.length - triaged.length]
   const next = nextText(summary, options.folder)
   return [
     paint(LOOKS[summary.verdict].tone, visible(summary.conclusion)),
@@ -28,8 +41,13 @@ export function finalSummary(summary: RunSummary, options: FinalOptions): readon
     ...summary.changes.map((one) => `  ${visible(changeText(one))}`),
     ...shown.flatMap((finding) => ['', ...findingBlock(finding, summary, options)]),
     ...(rest.length > 0 ? ['', ...rest.map((finding) => findingLine(finding, paint))] : []),
+    ...(hidden > 0 ? [`and ${plural(hidden, 'more finding')} in the report`] : []),
+    ...(waiting > 0
+      ? [`${plural(waiting, 'finding')} not reduced yet; reduce one with: npx goldeneye reduce ID`]
+      : []),
     ...(summary.findings.length > 0 ? [''] : []),
     ...remarkLines(summary, paint),
+    ...formatEvidence(summary),
     paint('soft', `seed ${summary.started.seed}   ${formatDuration(summary.elapsedMs)}`),
     `report ${options.folder}`,
   ]
@@ -67,6 +85,7 @@ export function findingBlock(
 ): readonly string[] {
   const paint = painter(color)
   const [title, ...lines] = findingText(finding, summary)
+  const source = describeExpectedSource(finding.mismatch)
   const commandLine = (command: 'replay' | 'reduce') =>
     `    ${command}     ${replayLines(summary.started, finding, folder, command)[0]}`
   return [
@@ -74,6 +93,7 @@ export function findingBlock(
     ...lines.map(
       (line) => `    ${line.endsWith('◀') || line.includes('▶') ? paint('fail', line) : line}`,
     ),
+    ...(source ? [`    ${paint('soft', source)}`] : []),
     commandLine('replay'),
     ...(folder && finding.reduced?.minimal === false
       ? [`${commandLine('reduce')}  # not minimal yet`]

@@ -1,6 +1,7 @@
 import { clip } from '../../model/clip.js'
 import type { EventStep } from '../events.js'
-import { type FindingSummary, isCounted } from '../findings.js'
+import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
+import { describeExpectedSource } from '../headline/expected-source.js'
 import { headlineOf } from '../headline/headline.js'
 import { plural } from '../numbers.js'
 import { hasNoReference } from '../on-both.js'
@@ -14,8 +15,10 @@ import {
   statusText,
   stepText,
   targetText,
+  titleOf,
   whereText,
 } from '../words.js'
+import { statementsOf } from '../writers/finding-text.js'
 import { bothAnswers, codeBlock, command, details, list, seen, seenLines, table } from './parts.js'
 import { type Html, html } from './template.js'
 
@@ -35,6 +38,7 @@ export function findingArticle(finding: FindingSummary, summary: RunSummary, fol
   const tested = html`<span>subject</span> <b>${targetText(summary.subject)}</b>`
   const smallest = caseBlock(finding.case, `findings/${id}/case.sql`)
   const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
+  const source = describeExpectedSource(mismatch)
   const votes = voteTable(finding)
   const headline = headlineOf(finding)
   return html`<article class="finding ${tone}" id="${id}">
@@ -45,8 +49,8 @@ ${blame !== undefined && html`<span class="chip tone">${seen(blame)}</span>`}
 <span class="chip">${seen(whereText(finding))}</span></p>
 <h3>${headline}</h3>
 ${headline.endsWith('…') && html`<p class="small">${seen(mismatch.summary)}</p>`}
-${bothAnswers(mismatch.reference, mismatch.subject, [right, tested])}
-<h4>Smallest case; it shows at ${seen(stepText(finding))}</h4>
+${bothAnswers(mismatch.reference, mismatch.subject, [right, tested])}${source && html`<p class="small">${source}</p>`}
+<h4>${finding.observed === NOT_TRIAGED ? 'Unreduced' : 'Smallest'} case; it shows at ${seen(stepText(finding))}</h4>
 ${finding.steps.length > 0 ? steps(finding, summary) : smallest}
 <h4>Run it again</h4>
 ${replayLines(summary.started, finding, folder).map(command)}
@@ -56,6 +60,16 @@ ${finding.steps.length > 0 && details('The smallest case', smallest)}
 ${details('The original case', original)}
 </article>
 `
+}
+
+const BRIEF_STATEMENTS_MAX = 4
+
+/** Renders a finding as a list item with its last statements, for a page with too many findings to show each in full. */
+export function findingItem(finding: FindingSummary): Html {
+  const { id } = finding
+  const sql = statementsOf(finding).slice(-BRIEF_STATEMENTS_MAX).join('\n')
+  return html`<li id="${id}"><a href="findings/${id}/finding.md">${id}</a>
+${titleOf(finding)}${details(`SQL (${statusText(finding)})`, caseBlock(sql, `findings/${id}/case.sql`))}</li>\n`
 }
 
 function caseBlock(text: string, file: string): Html {

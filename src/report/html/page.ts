@@ -7,7 +7,7 @@ import type { RunSummary } from '../summary.js'
 import { oracleTable, workloadTable } from '../tables.js'
 import { formatEvidence, targetText, titleOf } from '../words.js'
 import { faults } from './faults/faults.js'
-import { findingArticle } from './finding.js'
+import { findingArticle, findingItem } from './finding.js'
 import { framed } from './frame.js'
 import { card, codeBlock, details, fact, list, section, seen, tableSection } from './parts.js'
 import { type Html, type HtmlFragment, html } from './template.js'
@@ -62,10 +62,7 @@ function findings(summary: RunSummary, folder: string): HtmlFragment {
   if (summary.findings.length === 0) return undefined
   const shown = summary.findings.slice(0, FINDINGS_SHOWN_MAX)
   const rest = summary.findings.slice(FINDINGS_SHOWN_MAX)
-  const lines = rest.map(
-    (one) => html`<li id="${one.id}"><a href="findings/${one.id}/finding.md">${one.id}</a>
-${titleOf(one)}</li>\n`,
-  )
+  const lines = rest.map(findingItem)
   const counted = shown.filter(isCounted)
   const others = shown.slice(counted.length)
   const articles = (some: RunSummary['findings']) =>

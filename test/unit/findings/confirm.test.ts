@@ -105,24 +105,18 @@ test('a wrong answer that came twice counts, also where it never comes once its 
   expect(await statusOf('xx-', [], 1)).toBe('flaky 1')
 })
 
-test('beside a known fault that comes and goes, a flaky case is not reduced, and a steady one is', async () => {
-  const isReduced = async (letters: string, isBriefIfFlaky: boolean) => {
-    const found = await concluded(letters.repeat(100), [], { reduceBudgetMs: 1, isBriefIfFlaky })
-    return found.kind === 'finding' && found.reduction !== undefined
-  }
-  expect(await isReduced('xx-', false)).toBe(true)
-  expect(await isReduced('xx-', true)).toBe(false)
-  expect(await isReduced('xxx', true)).toBe(true)
-})
-
 test.each([
   ['in no time', 'xxxx', { nowMs: () => 0 }, '4/4'],
   ['slowly', 'xxxx', {}, '2/2'],
   ['slowly, until it shows again', 'x-xx', {}, '2/3'],
-  ['beside a known fault that comes and goes', 'xxxx', { isBriefIfFlaky: true }, '1/1'],
 ])('concurrent clients that are run again %s', async (_, letters, more, expected) => {
   let ms = 0
   const slowly = { isConcurrent: true, confirm: 3, reduceBudgetMs: 1, nowMs: () => (ms += 2) }
   const found = await concluded(letters, [], { ...slowly, ...more })
   expect(found.kind === 'finding' && `${found.seen}/${found.of}`).toBe(expected)
+})
+
+test('concurrent clients are not confirmed without a finished repetition, but still count', async () => {
+  const found = await concluded('xxxx', [], { isConcurrent: true, signal: AbortSignal.abort() })
+  expect(found).toMatchObject({ status: 'unconfirmed', of: 0, observed: 'no repetition finished' })
 })

@@ -8,7 +8,6 @@ import { Queue } from '../../../src/findings/queue.js'
 import { lookIntoCase } from '../../../src/findings/whole-case.js'
 import { Interrupted } from '../../../src/model/errors.js'
 import type { Target } from '../../../src/model/target.js'
-import { QUESTIONS } from '../../../src/report/case-tables.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { lyingTarget, mistakenTarget, wrongCells } from '../campaign/lying-target.js'
@@ -86,25 +85,23 @@ test.each([
   expect({ kinds, blockedAt }).toEqual({ kinds: ['crash'], blockedAt: 1 })
 })
 
-/** The kinds in the order of the queue: five lost queries, an error of a workload, and a type of a question. */
-async function taken(isUrgentFirst: boolean) {
+/** The kinds in the order of the queue: five lost queries, an error and a type. */
+async function taken() {
   const { trial, all } = await tried(LOST.repeat(7), endingAtBit('connection'))
   const queue = new Queue()
   for (const [at, one] of all.entries()) {
     const kind = (['outcome', 'type'] as const)[at] ?? one.key.kind
     const difference = { ...one, key: { ...one.key, kind, skeleton: `${at}` } }
-    const from = kind === 'type' ? { ...FROM, workload: QUESTIONS } : FROM
-    queue.add({ difference, others: all, trial, from })
+    queue.add({ difference, others: all, trial, from: FROM })
   }
-  return all.map(() => queue.take(isUrgentFirst)?.difference.key.kind).join(' ')
+  return all.map(() => queue.take()?.difference.key.kind).join(' ')
 }
 
-test('many lost queries give way to lesser differences, those of questions first, until time is short', async () => {
-  expect(await taken(false)).toBe('crash crash type outcome crash crash crash')
-  expect(await taken(true)).toBe('crash crash crash crash crash type outcome')
+test('the most severe mismatch comes first, and a frequent symptom gives way to others', async () => {
+  expect(await taken()).toBe('crash outcome crash crash type crash crash')
 })
 
-test('a difference is listed again when the run ends while it is looked into', async () => {
+test('a mismatch is an unreduced finding if the run ends during its triage', async () => {
   const wrong = lyingTarget(
     two.honest,
     wrongCells('DATE', () => null),
@@ -119,6 +116,7 @@ test('a difference is listed again when the run ends while it is looked into', a
   const record = new Recorded()
   const sides = { reference: two.reference, subject, profile: duckdb }
   await expect(lookIntoCase(trial, FROM, { sides, options, record })).rejects.toThrow(Interrupted)
-  // The end of its case has closed the first entry.
-  expect(record.unfollowed).toHaveLength(2)
+  expect(record.findings).toMatchObject([
+    { observed: 'not reduced yet', mismatch: { mismatch: 'value' } },
+  ])
 })

@@ -71,6 +71,22 @@ export const attachStormAtOnce = defineWorkload({
     ),
 })
 
+/** Few enough sessions for a server with a small connection limit. */
+const DEFAULT_RUN_SESSIONS = 10
+
+/** The storm of a default run. Its own name keeps the cases of `attach-storm` independent of the other selected workloads. */
+export const attachStormConcurrent = defineWorkload({
+  ...attachStormAtOnce,
+  name: 'attach-storm-concurrent',
+  summary: 'Ten sessions connect concurrently, attach databases, use them and disconnect.',
+  isShownOnce: true,
+  plan: (context) =>
+    attachStormAtOnce.plan({
+      ...context,
+      clients: { writers: undefined, commits: undefined, sessions: DEFAULT_RUN_SESSIONS },
+    }),
+})
+
 /** A step between clients makes them run one after the other. This one leaves no connection that a storm could end. */
 export const LEAVE: Step = { kind: 'close', session: 'home' }
 

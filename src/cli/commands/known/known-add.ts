@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
 import { printCase } from '../../../cases/case-file.js'
 import { caseName, loadCase } from '../../../cases/import/load.js'
 import { readConditions } from '../../../cases/known-conditions.js'
@@ -15,11 +14,8 @@ import { differencesIn } from '../../../findings/differences.js'
 import { slugged, slugOf } from '../../../findings/identity/case-name.js'
 import { UsageError } from '../../../model/errors.js'
 import { OUTAGE_ORACLE } from '../../../model/verdict.js'
-import { acceptedWith } from '../../../report/findings.js'
-import { plural } from '../../../report/numbers.js'
 import { titleOf } from '../../../report/words.js'
 import { agreementText } from '../../../targets/absent.js'
-import { casesOfFinding } from '../../case-files.js'
 import { EXIT } from '../../exit.js'
 import { confirmedMismatch, findingRecord, oneFile } from '../../one-case.js'
 import { noteLine, printLine } from '../../output/lines.js'
@@ -39,39 +35,13 @@ export async function knownAddAll(words: readonly string[], flags: GivenFlags): 
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await knownAdd(word, flags))
   const named = new Set(files.map((file) => findingRecord(file)?.finding.id))
-  for (const [at, form] of files.flatMap(otherFormsOf).entries()) {
-    if (named.has(form.id)) continue
-    noteLine(form.text)
-    const name = flags.name && `${flags.name}-${at + 2}`
-    if (form.file) exitCode = Math.max(exitCode, await knownAdd(form.file, { ...flags, name }))
-  }
+  for (const record of files.flatMap((file) => findingRecord(file) ?? []))
+    for (const one of record.run.findings)
+      if (one.cause === record.finding.id && !named.has(one.id))
+        noteLine(
+          `${one.id} may be a duplicate of ${one.cause}, but is not accepted unless you name it: ${titleOf(one)}`,
+        )
   return exitCode
-}
-
-/**
- * What the run of a finding has counted with it, and the files of those that are accepted with it. Without them, the next run would
- * report one of them in its place.
- */
-function otherFormsOf(named: string): readonly { id: string; text: string; file?: string }[] {
-  const id = findingRecord(named)?.finding.id
-  if (id === undefined) return []
-  // A replay of the smallest case shows no other forms. The run before it does.
-  const file = [named, ...casesOfFinding(id, resolve(named, '../../../..'))].find(
-    (one) => findingRecord(one)?.finding.workload.includes(id) === false,
-  )
-  const record = findingRecord(file ?? named)
-  if (!file || !record) return []
-  const { finding, run } = record
-  const accepted = acceptedWith(finding, run.findings)
-  return run.findings
-    .filter(({ cause, status }) => cause === finding.id && status !== 'unconfirmed')
-    .map((one) => {
-      const own = join(file, '..', '..', one.id, 'case.sql')
-      const isAccepted = accepted.includes(one) && existsSync(own)
-      const what = isAccepted ? 'is accepted with it' : 'is not accepted unless you name it'
-      const text = `${finding.id} also shows as ${one.id}, which ${what}: ${titleOf(one)}`
-      return { id: one.id, text, ...(isAccepted && { file: own }) }
-    })
 }
 
 /** `goldeneye known add`: accepts a difference as its run recorded it. A case without a run is run first. */
@@ -88,7 +58,7 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
     return EXIT.inconclusive
   }
   const known = knownCase(found, said, flags)
-  const { change, skeleton, shows, after } = known.header.known.match
+  const { change, skeleton, shows, after, edge } = known.header.known.match
   const there = accepted.find(
     ({ known: { match } }) =>
       covers(match, found.sighting) &&
@@ -109,11 +79,7 @@ export async function knownAdd(word: string, flags: GivenFlags): Promise<number>
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
   if (after !== undefined) noteLine(`it accepts wrong rows after every write like ${after}`)
-  const { also = [] } = known.header.known
-  if (also.length > 0)
-    noteLine(
-      `it accepts in every statement what its line "also" lists: ${plural(also.length, 'further way')} in which a value is unreadable`,
-    )
+  if (edge !== undefined) noteLine(`it accepts only values of this class: ${edge}`)
   if (found.cause) noteLine(`it accepts every difference with this cause: ${found.cause}`)
   const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
   if (isOfQuery && isOfHistory(known.header.known.match, known.plan))

@@ -8,7 +8,6 @@ import type { Case } from '../../../model/case.js'
 import { causeOf } from '../../../model/diagnoses.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
 import type { TargetFacts } from '../../../model/target.js'
-import { formatOf, readWay, wayText } from '../../../model/value-format.js'
 import { MISMATCH_KINDS } from '../../../model/verdict.js'
 import type { FindingSummary } from '../../../report/findings.js'
 import { seenKnown } from '../../../report/known.js'
@@ -16,7 +15,6 @@ import { readRun } from '../../../report/render.js'
 import type { RunSummary } from '../../../report/summary.js'
 import { titleOf } from '../../../report/words.js'
 import { skeleton } from '../../../sql/skeleton.js'
-import { isUnreadable } from '../../../values/compare/value-difference.js'
 
 interface RecordedFinding {
   readonly finding: FindingSummary
@@ -37,8 +35,7 @@ export function knownOfRun(folder: string): readonly KnownCase[] {
     // What was not seen again proves nothing.
     if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
     const said = { issue: `in ${folder}, too`, reason: titleOf(finding), applies: [] }
-    // Nobody reviews what a baseline accepts, so it stays with the answers that were seen.
-    const whole = knownCase({ ...observation, shows: [] }, said)
+    const whole = knownCase(observation, said)
     const { known } = whole.header
     return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
   })
@@ -56,8 +53,6 @@ export interface Observed {
   readonly cause?: string
   readonly hasRightRows?: boolean
   readonly answers: readonly string[]
-  /** The other ways in which its run has seen it. */
-  readonly shows?: readonly string[]
   readonly profile: string
   /** Whether the sides are two versions of standalone DuckDB. Then a change is accepted in all statements. */
   readonly isUpgrade: boolean
@@ -74,35 +69,31 @@ export function knownCase(
   flags: { readonly anyTypes?: boolean } = {},
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
-  const { oracle, kind, types, shows, format, limit } = sighting
+  const { oracle, kind, types, shows, format, limit, edge } = sighting
   // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
   const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
-  const everywhere = (isUpgrade && causeMatch(sighting)) || habitMatch(sighting, found.hasRightRows)
+  const habit = habitMatch(sighting, found.hasRightRows)
+  // Accepting "UUID is described as text" must not accept that for INTEGER.
+  const isExact = kind === 'tag' || (kind === 'type' && !flags.anyTypes)
+  const everywhere =
+    (isUpgrade && causeMatch(sighting)) || (habit && isExact ? { ...habit, shows } : habit)
   const seen: KnownMatch = everywhere ?? {
     oracle,
     kinds: [kind],
     skeleton: sighting.skeleton,
     ...(!flags.anyTypes && { types }),
     ...(hasShows && { shows }),
+    ...(edge !== undefined && { edge }),
     ...(kind === 'value' && found.isMinimal && format && { format }),
     ...(limit !== undefined && { limit }),
     ...(!isUpgrade && afterOf(found)),
   }
   const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
   const { applies = [{ about: 'profile', names: [profile] } as const] } = said
-  // Exact answers may differ in the next run. Only unreadable values are accepted this widely, because lost rows cannot cause them.
-  // An older log has no formats, and what was seen only in COPY would be accepted everywhere.
-  const hasFormats = format === formatOf(whole.plan.steps[found.stepIndex ?? -1])
-  const ways = kind === 'value' && hasFormats ? (found.shows ?? []) : []
-  const also = [...new Set(ways)].filter((text) => {
-    const way = readWay(text).shows
-    return text !== wayText(sighting) && /^[\w ]+: [\w ]+$/.test(way) && isUnreadable(way)
-  })
   const known = {
     ...said,
     applies,
     match,
-    ...(also.length > 0 && { also }),
     ...(answers.length > 0 && { answers }),
   }
   return { ...whole, header: { ...whole.header, oracle, kind, known } }
@@ -132,7 +123,6 @@ export function recorded({ finding, run }: RecordedFinding): Observed | undefine
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
     cause: isUpgrade(run.reference, run.subject) ? undefined : causeOf(finding.diagnosis),
     answers: finding.answers,
-    shows: finding.shows,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),
   }

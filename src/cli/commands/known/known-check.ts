@@ -23,6 +23,7 @@ import { readEvents } from '../../../report/read-events.js'
 import { visible } from '../../../report/visible.js'
 import { mismatchOf, tryPlan } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { type BothSides, withBothSides } from '../../sides/both-sides.js'
 import type { GivenFlags } from '../flags.js'
 import { knownFolder, knownIn, today } from './known-folder.js'
@@ -69,7 +70,14 @@ export async function knownCheck(flags: GivenFlags): Promise<number> {
   })
   process.stdout.write(flags.json ? `${JSON.stringify(checked, null, 2)}\n` : textOf(checked))
   const isClean = checked.every(({ complaints }) => complaints.length === 0)
-  return flags.strict && !isClean ? EXIT.inconclusive : EXIT.agree
+  const exitCode = flags.strict && !isClean ? EXIT.inconclusive : EXIT.agree
+  if (all.length === 0) return exitCode
+  const verified = [...replayed.values()].filter(({ shows }) => shows !== undefined).length
+  const what = 'the known differences still reproduce'
+  // Known differences of other servers may share the folder, so one replay is enough.
+  return requireEvidence(exitCode, [
+    { what, unit: 'known difference', asked: all.length, verified, shareMin: 0 },
+  ])
 }
 
 function checkedOne(

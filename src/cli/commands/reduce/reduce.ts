@@ -5,10 +5,13 @@ import { printCase } from '../../../cases/case-file.js'
 import { parseCount, parseDuration } from '../../../config/duration.js'
 import { reportsFolder } from '../../../config/settings.js'
 import { type TargetSpec, withoutPassword } from '../../../config/target-spec.js'
+import { KnownDifferences } from '../../../findings/accepted/known-differences.js'
 import { type FoundMismatch, signatureText } from '../../../findings/identity/signature.js'
 import { FLAKY_RUNS } from '../../../findings/investigate/confirm.js'
 import { type InvestigationResult, investigate } from '../../../findings/investigate/investigate.js'
 import type { ShrinkOptions } from '../../../findings/investigate/shrink.js'
+import { type Isolated, isolated } from '../../../findings/isolate.js'
+import { findRecordedMismatch } from '../../../findings/unreduced.js'
 import { questionIn } from '../../../judge/oracle-query-header.js'
 import type { Case } from '../../../model/case.js'
 import { UsageError } from '../../../model/errors.js'
@@ -95,8 +98,10 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
   const first = await firstMismatch(loaded.case, both)
   if (typeof first === 'string') return endWith(`${name}: ${first}`)
   const kept: KeptJournal = {}
-  const result = await investigate(first, loaded.case.header.from, opened.sides, {
+  const target = await selectMismatch(first, loaded.case, both)
+  const result = await investigate(target, loaded.case.header.from, opened.sides, {
     ...investigation,
+    oracles: target.oracles,
     confirm: CONFIRM,
     patientRuns: Math.max(FLAKY_RUNS, loaded.case.header.repeat ?? 0),
     reduceBudgetMs: request.reduceBudgetMs,
@@ -106,6 +111,17 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
     tell: (phase) => phase.startsWith('making it smaller') || say(phase),
   })
   return tell(result, request, kept)
+}
+
+/** Selects the mismatch that the case's finding names, or else the first one. */
+async function selectMismatch(
+  first: FoundMismatch,
+  saved: Case,
+  { opened: { sides }, investigation }: BothSides,
+): Promise<Isolated> {
+  const recorded = findRecordedMismatch(saved, first.trial, sides)
+  if (!recorded || recorded.others.length === 1) return { ...first, oracles: investigation.oracles }
+  return isolated(recorded, { sides, known: new KnownDifferences([]), investigation })
 }
 
 /** It is opened only when there is something to reduce. */

@@ -5,7 +5,7 @@ import { caseName, type LoadedCase, loadCase } from '../../../cases/import/load.
 import type { StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { reportsFolder } from '../../../config/settings.js'
 import { causesIn } from '../../../findings/accepted/cause-match.js'
-import { RecordedCauses } from '../../../findings/recorded-causes.js'
+import { Duplicates } from '../../../findings/duplicates.js'
 import type { EventBody } from '../../../report/events.js'
 import type { Trial } from '../../../trial/trial.js'
 import { brokenFile, caseFiles } from '../../case-files.js'
@@ -96,10 +96,10 @@ export async function replay(
 
 /** Each file is looked into by itself, because each has to say whether it differs. Only then are the findings joined. */
 function withOneFindingForEachCause(run: ReplayRun): ReplayRun {
-  const causes = new RecordedCauses()
+  const duplicates = new Duplicates()
   const emit = (event: EventBody) => {
-    causes.learn(event)
-    run.record.emit(causes.joined(event))
+    duplicates.learn(event)
+    run.record.emit(duplicates.assignGroup(event))
   }
   return { ...run, record: { ...run.record, emit } }
 }

@@ -37,7 +37,10 @@ export function runRequest(asked: GivenFlags) {
   return { flags, config, specs, search, workloads, oracles, guidance: guidanceOf(flags) }
 }
 
-const hasClients = ({ programs = [] }: Workload) => programs.length > 0
+const FIXED_STORM = 'attach-storm-concurrent'
+
+const hasClients = ({ name, programs = [] }: Workload) =>
+  programs.length > 0 && name !== FIXED_STORM
 
 const OF_SOME: readonly (readonly [
   setting: keyof SearchSettings,
@@ -52,7 +55,7 @@ const OF_SOME: readonly (readonly [
     'faults',
     '--faults',
     'clients that write while nodes fail',
-    ({ isShownOnce }) => isShownOnce === true,
+    ({ name, isShownOnce }) => isShownOnce === true && name !== FIXED_STORM,
   ],
   [
     'ducklake',
@@ -78,9 +81,11 @@ function refuseWithoutEffect(search: SearchSettings, workloads: readonly Workloa
 /** What the next run with --guidance reads. */
 const LEARNED_GUIDANCE = 'guidance.json'
 
-/** The small questions with which the run begins. There are none where the user has chosen workloads. */
+/** The smoke checks of the run. There are none if the user has chosen workloads. */
 export function questionsOf({ workloads, specs }: RunRequest, profile: Profile): readonly Plan[] {
-  if (workloads.length < allWorkloads().length) return []
+  // A resumed run of an earlier version names every workload but the fixed storm.
+  const count = (all: readonly Workload[]) => all.filter(({ name }) => name !== FIXED_STORM).length
+  if (count(workloads) < count(allWorkloads())) return []
   return questionPlans(supportsOf(profile).has, specs.reference.kind !== 'none')
 }
 

@@ -183,6 +183,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
         wanted: guidance && weighing(guidance),
       },
       budget: search,
+      leftMs: limit.leftMs,
       shard: search.shard,
       before: parts.flags.resumed,
       settings: {

@@ -39,6 +39,11 @@ export class TimeLimit {
     return this.ending.signal
   }
 
+  /** Milliseconds until `cut` is aborted; undefined without a time limit. */
+  get leftMs(): number | undefined {
+    return this.running && this.running.endMs - performance.now()
+  }
+
   get isInterrupted(): boolean {
     return this.interrupt.aborted
   }

@@ -1,0 +1,71 @@
+import type { Plan } from '../model/plan.js'
+import type { Workload } from '../model/workload.js'
+import { QUESTIONS } from '../report/case-tables.js'
+import {
+  type Budget,
+  numberedQuestions,
+  Schedule,
+  type ScheduledCase,
+  type Share,
+} from './schedule.js'
+import { MAIN_WORKLOADS, type TimeShares, type Track } from './time-shares.js'
+
+type SmokeCheck = ReturnType<typeof numberedQuestions>[number]
+
+interface AgendaOptions extends Share {
+  readonly workloads: readonly Workload[]
+  readonly questions?: readonly Plan[]
+  readonly seed: bigint
+  readonly budget: Budget
+}
+
+export function trackOf(workload: string): Track {
+  if (workload === QUESTIONS) return 'smoke'
+  return MAIN_WORKLOADS.includes(workload) ? 'main' : 'other'
+}
+
+/**
+ * Decides which case runs next. With a time limit, each main workload runs once, and then the tracks take turns by their share of
+ * the time. Without one, every case runs anyway, so the order is fixed: smoke checks, then the workloads in turn.
+ */
+export class Agenda {
+  /** The smoke checks that have not been taken yet. */
+  readonly smokeChecks: SmokeCheck[]
+  readonly smokeCheckCount: number
+  private readonly schedules: Readonly<Record<'main' | 'other', Schedule>>
+  /** The first case of each main workload. */
+  private readonly opening: ScheduledCase[]
+
+  constructor(
+    options: AgendaOptions,
+    private readonly shares: TimeShares | undefined,
+  ) {
+    const { workloads, questions = [], seed, budget, shard, finished } = options
+    const isMain = ({ name }: Workload) => shares !== undefined && trackOf(name) === 'main'
+    const schedule = (includes: Share['includes']) =>
+      new Schedule(workloads, seed, budget.cases, { shard, finished, includes })
+    this.smokeChecks = numberedQuestions(questions, seed, options)
+    this.smokeCheckCount = this.smokeChecks.length
+    this.schedules = { main: schedule(isMain), other: schedule((one) => !isMain(one)) }
+    this.opening = [...this.schedules.main.take(workloads.filter(isMain).length)]
+  }
+
+  /** Takes the next case or smoke check; undefined if none is left. */
+  take(): ScheduledCase | SmokeCheck | undefined {
+    if (this.opening.length > 0) return this.opening.shift()
+    for (const track of this.shares?.rankTracks() ?? (['smoke', 'other'] as const)) {
+      const next = track === 'smoke' ? this.smokeChecks.shift() : this.schedules[track].take(1)[0]
+      if (next) return next
+    }
+    return undefined
+  }
+
+  /** Takes more cases from the track of a workload, for workers that run cases concurrently. Smoke checks run one at a time. */
+  takeAlong(workload: string, most: number): readonly ScheduledCase[] {
+    const track = trackOf(workload)
+    if (track === 'smoke') return []
+    if (!this.shares) return this.schedules.other.take(most)
+    if (this.opening.length > 0) return this.opening.splice(0, most)
+    return this.schedules[track].take(most)
+  }
+}

@@ -1,0 +1,69 @@
+import type { CaseDifference } from './differences.js'
+import { type GroupMember, listNeededFeatures } from './duplicates.js'
+import { featuresOfCase } from './identity/case-features.js'
+import { type DifferenceKey, isOfAnyStatement, symptomOf } from './identity/difference-key.js'
+import { asBlamed } from './identity/signature.js'
+
+/** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
+export function symptomKey(key: DifferenceKey): string {
+  const message = key.kind === 'outcome' && !isOfAnyStatement(key) ? key.change : undefined
+  return JSON.stringify([symptomOf(key), key.limit, message])
+}
+
+/** The fingerprint of an unreduced mismatch: its symptom, and the statement's skeleton if the symptom depends on the statement. */
+export function mismatchKey({ key, mismatch, evidence }: CaseDifference): string {
+  const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
+  if (hasNoStatement) return JSON.stringify([symptomKey(key), key.oracle])
+  if (isOfAnyStatement(key) || key.kind === 'invariant') return symptomKey(key)
+  return JSON.stringify([symptomKey(key), key.skeleton, key.format, key.edge])
+}
+
+/** Recognizes further occurrences of a finding, so that triage does not reduce the same mismatch again. */
+export class Repeats {
+  private readonly byKey = new Map<string, string>()
+  /** By symptom: the findings that were reduced to a single statement. */
+  private readonly bySymptom = new Map<string, (GroupMember & { needs: readonly string[] })[]>()
+
+  addMismatch(id: string, difference: CaseDifference): void {
+    this.byKey.set(mismatchKey(difference), id)
+  }
+
+  /** Adds a finding that cannot be reduced. Its symptom is all that identifies it. */
+  addSymptom(id: string, key: DifferenceKey): void {
+    this.byKey.set(symptomKey(key), id)
+  }
+
+  addReduced(member: GroupMember): void {
+    const { key, plan, isMinimal, elsewhere } = member
+    // A finding that does not fail the run must not excuse other statements.
+    if (!isMinimal || plan.steps.length > 1 || elsewhere !== undefined) return
+    const others = this.bySymptom.get(symptomKey(key)) ?? []
+    this.bySymptom.set(symptomKey(key), [...others, { ...member, needs: listNeededFeatures(plan) }])
+  }
+
+  /** Returns the id of the finding with this fingerprint, or with this symptom and no feature that the statement lacks. */
+  find(difference: CaseDifference): string | undefined {
+    const { key } = difference
+    const same = this.byKey.get(mismatchKey(difference)) ?? this.byKey.get(symptomKey(key))
+    const candidates = this.bySymptom.get(symptomKey(key))
+    if (same !== undefined || !candidates) return same
+    const features = readStatementFeatures(difference)
+    return candidates.find(
+      ({ needs, key: { edge = key.edge } }) =>
+        edge === key.edge && needs.every((feature) => features.has(feature)),
+    )?.id
+  }
+}
+
+const statementFeatures = new WeakMap<CaseDifference, ReadonlySet<string>>()
+
+function readStatementFeatures(difference: CaseDifference): ReadonlySet<string> {
+  const { plan, reference } = difference.evidence
+  const { stepIndex = -1 } = asBlamed(difference.mismatch, plan)
+  const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
+  const features =
+    statementFeatures.get(difference) ??
+    featuresOfCase({ ...plan, steps: only(plan.steps) }, only(reference.records))
+  statementFeatures.set(difference, features)
+  return features
+}
