@@ -1,7 +1,11 @@
 import type { Case } from '../model/case.js'
-import type { CaseId } from '../model/plan.js'
+import type { Evidence, History } from '../model/history.js'
+import { type CaseId, statementAt, statementsOf } from '../model/plan.js'
+import { isRead } from '../sql/statement-kind.js'
 import type { Sides, Trial } from '../trial/trial.js'
 import { differencesIn } from './differences.js'
+import { evidenceOf, rememberEvidence } from './identity/seen-in.js'
+import type { FoundMismatch } from './identity/signature.js'
 import { storyOf } from './investigate/concurrent-excerpt.js'
 import { type Finding, findingOf } from './investigate/finding.js'
 import { upToMismatch } from './investigate/up-to-mismatch.js'
@@ -21,8 +25,35 @@ export function buildUnreduced(
   const { oracle, mismatch } = difference
   const { concurrent } = trial.evidence
   const whole = { trial, oracle, mismatch }
-  const found = concurrent ? storyOf(whole, concurrent) : upToMismatch(whole, origin.sides)
+  const found = concurrent
+    ? storyOf(whole, concurrent)
+    : (extractQuery(whole) ?? upToMismatch(whole, origin.sides))
   return findingOf(found, { ...origin, plan: concurrent?.plan })
+}
+
+/** Keeps only the query with a wrong value or type, if its case writes nothing. Such a case can have a hundred wrong values. */
+function extractQuery({ trial, oracle, mismatch }: FoundMismatch): FoundMismatch | undefined {
+  const { plan } = trial.evidence
+  const { stepIndex, mismatch: kind } = mismatch
+  if (!stepIndex || oracle.judgesSubjectAlone || (kind !== 'value' && kind !== 'type'))
+    return undefined
+  // A prepared statement may depend on earlier ones.
+  const isPrepared = statementAt(plan, stepIndex)?.delivery === 'prepared'
+  if (isPrepared || !statementsOf(plan).every(({ sql }) => isRead(sql))) return undefined
+  const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
+  const cut = ({ target, records }: History): History => ({
+    target,
+    records: only(records).map((record) => ({ ...record, stepIndex: 0 })),
+    state: [],
+  })
+  const extract = ({ reference, subject }: Evidence): Evidence => ({
+    plan: { ...plan, steps: only(plan.steps), features: [] },
+    reference: cut(reference),
+    subject: cut(subject),
+  })
+  const moved = { ...mismatch, stepIndex: 0 }
+  rememberEvidence(moved, extract(evidenceOf(mismatch, trial.evidence)))
+  return { trial: { ...trial, evidence: extract(trial.evidence) }, oracle, mismatch: moved }
 }
 
 /** Finds the mismatch that a finding's case was saved for. An unreduced case may have other mismatches before it. */

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { runCampaign } from '../../../src/campaign/campaign.js'
 import { Refusals } from '../../../src/campaign/refusals/refusals.js'
 import type { Budget } from '../../../src/campaign/schedule.js'
+import { MAIN_WORKLOADS, TimeShares } from '../../../src/campaign/time-shares.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { ORACLES } from '../../../src/cli/registry.js'
 import type { Workload } from '../../../src/model/workload.js'
@@ -23,6 +24,7 @@ function asking(name: string, sql: string): Workload {
 async function told(
   { questions, ...budget }: Budget & { readonly questions?: readonly string[] },
   workloads = [asking('numbers', 'SELECT 7;'), asking('texts', "SELECT 'x';")],
+  perturbMs = 100_000,
 ): Promise<readonly string[]> {
   const subject = lyingTarget(two.honest, (sql, outcome) => {
     now += sql.includes('slow') ? 700_000 : 1_000
@@ -51,7 +53,7 @@ async function told(
       nowMs: () => now,
       signal: new AbortController().signal,
       perturbed: async () => {
-        now += 100_000
+        now += perturbMs
         return []
       },
     },
@@ -61,31 +63,63 @@ async function told(
     if (event.type === 'case-finished') return [`case ${event.workload}`]
     if (event.type === 'case-not-run') return [event.because]
     if (event.type === 'mismatch-seen') return [`seen ${event.workload}`]
+    if (event.type === 'finding-closed' && event.observed) return [event.observed]
     return event.type === 'finding-opened' ? [`finding ${event.workload}`] : []
   })
 }
 
-describe('what differs', () => {
-  test('is looked into beside the cases, and the rest once they are done', async () => {
-    const events = await told({ cases: 2 })
-    expect(events.slice(0, 3)).toEqual(['seen numbers', 'case numbers', 'finding numbers'])
-    expect(events.indexOf('finding texts')).toBeGreaterThan(events.indexOf('case texts'))
+describe('triage', () => {
+  test('follows each case if there is no time limit', async () => {
+    expect(await told({ cases: 2 })).toEqual([
+      ...['seen numbers', 'case numbers', 'finding numbers'],
+      ...['seen texts', 'case texts', 'finding texts'],
+    ])
   })
 
-  test('is looked into after the time where it is grave', async () => {
-    const events = await told({ durationMs: 250_000 })
-    expect(events.indexOf('finding texts')).toBeGreaterThan(events.lastIndexOf('case texts'))
+  test('waits until the cases have run if there is one', async () => {
+    expect(await told({ cases: 2, durationMs: 60_000 }, undefined, 0)).toEqual([
+      ...['seen numbers', 'case numbers', 'seen texts', 'case texts'],
+      ...['finding numbers', 'finding texts'],
+    ])
   })
 
-  test('comes before the rest of its case where it is grave and little time is left', async () => {
-    const seenIn = async (name: string) => {
-      const text = `CREATE TABLE ${name} (i INTEGER); INSERT INTO ${name} VALUES (0) RETURNING i; SELECT 'x';`
-      const events = await told({ cases: 1, durationMs: 1_000_000 }, [asking('all', text)])
-      return events.slice(0, events.indexOf('case all')).length
-    }
-    expect([await seenIn('quick'), await seenIn('slow')]).toEqual([2, 1])
+  test('leaves unreduced findings when the time is over', async () => {
+    const events = await told({ durationMs: 1_000 }, [asking('both', "SELECT 7; SELECT 'x';")])
+    expect(events.slice(-3)).toEqual(['finding both', 'finding both', 'not reduced yet'])
+  })
+
+  test('reports no result that the reference does not repeat', async () => {
+    const sql = "CREATE TABLE r AS SELECT uuid() AS u; SELECT u FROM r; SELECT 'x';"
+    const events = await told({ durationMs: 1_000 }, [asking('random', sql)])
+    expect(events).toEqual(['seen random', 'case random', 'finding random'])
   })
 })
+
+test('the main workloads start first and get at least half of the time', async () => {
+  const workloads = ['a', 'b', 'c', 'd', 'e', ...MAIN_WORKLOADS].map((name) =>
+    asking(name, 'SELECT 1;'),
+  )
+  const questions = Array<string>(30).fill('SELECT 1;')
+  const cases = (await told({ questions, durationMs: 30_000 }, workloads)).filter((one) =>
+    one.startsWith('case '),
+  )
+  const main = MAIN_WORKLOADS.map((name) => `case ${name}`)
+  expect(cases.slice(0, main.length)).toEqual(main)
+  expect(cases.filter((one) => main.includes(one)).length).toBeGreaterThanOrEqual(cases.length / 2)
+  expect(cases).toEqual(expect.arrayContaining(['case questions', 'case e']))
+})
+
+test.each([10_000, 60_000, 3_600_000])(
+  'triage gets a quarter of %d ms, after the first tests',
+  (durationMs) => {
+    const shares = new TimeShares(durationMs)
+    let triagedMs = 0
+    for (let ms = 0; ms < durationMs; ms += 10)
+      if (shares.isTriageDue(ms, triagedMs)) triagedMs += 10
+    expect(triagedMs / durationMs).toBeCloseTo(0.25)
+    expect(shares.isTriageDue(3_000, 0)).toBe(false)
+  },
+)
 
 describe('the small questions', () => {
   test('end at the first grave finding, if one is enough', async () => {
@@ -100,10 +134,9 @@ describe('the small questions', () => {
 
   test('say how many of them got no time', async () => {
     const questions = ['SELECT 1 AS slow;', 'SELECT 2;', 'SELECT 3;']
-    const events = await told({ questions, cases: 1, durationMs: 1_000_000 })
-    expect(events.slice(0, 2)).toEqual([
+    expect(await told({ questions, durationMs: 500_000 }, [])).toEqual([
       'case questions',
-      expect.stringMatching(/^2 of 3 were not asked/),
+      '2 of 3 smoke checks did not fit into --duration',
     ])
   })
 })

@@ -35,6 +35,7 @@ import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
 import { Opening } from './opening.js'
+import { removeLeftovers, repairFaults } from './recover.js'
 import { isOver, requestAgain, runToResume, tellResumed } from './resume.js'
 import { keepGuidance, questionsOf, type RunRequest, runRequest } from './run-request.js'
 import { TimeLimit } from './time-limit.js'
@@ -66,7 +67,7 @@ export const STEPS_MAX = 80
 export async function run(given: GivenFlags): Promise<number> {
   const startedMs = performance.now()
   const resumed = given.resume === undefined ? undefined : runToResume(given)
-  const request = resumed ? requestAgain(resumed, given) : runRequest(given)
+  const request = resumed ? await repairFaults(requestAgain(resumed, given)) : runRequest(given)
   const { flags, config, specs, search, workloads, oracles } = request
   if (resumed && isOver(resumed, search.durationMs))
     return reportRun(resumed.folder, reportersOf(flags))
@@ -110,6 +111,7 @@ export async function run(given: GivenFlags): Promise<number> {
     const waitedMs = await awaitEndpoints(specs, interrupt.signal)
     limit.start(search.durationMs, performance.now() - startedMs - waitedMs)
   }
+  await removeLeftovers(request)
   const { sides, exitCode } = await opening.open()
   if (!sides) {
     interrupt.close()
