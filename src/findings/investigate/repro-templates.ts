@@ -91,7 +91,10 @@ export async function tryTemplates(
   return { shown: undefined, executions }
 }
 
-/** Repeats a query for one unusual value with an ordinary value. It counts only if it gives a finding with the same id. */
+/**
+ * Repeats a query for one unusual value with an ordinary value, which counts only if the finding keeps its id. The reducer also
+ * simplifies literals, but its time may run out first.
+ */
 async function tryOrdinaryValue(
   found: FoundMismatch,
   { types }: Profile,
