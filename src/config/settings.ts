@@ -118,7 +118,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const referenceText = flagOr(flags.reference, 'reference', config.reference)
   const isReferenceOpen = referenceText === undefined
   const reference = withPostgresDir(resolve(referenceText ?? 'duckdb', '--reference'), flags)
-  const subjectText = flagOr(flags.subject, 'subject', config.subject) ?? 'lab'
+  const subjectText = chooseSubject(flags, config)
   const subject = resolve(subjectText, '--subject')
   const configured = config.targets[subjectText]
   const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
@@ -163,6 +163,17 @@ function checkScratch({ scratch }: TargetFlags, subject: TargetSpec): string | u
   throw new UsageError(
     `--scratch is for a server that you run, and goldeneye starts ${subject.name} itself`,
     'remove it, or give --subject a URL',
+  )
+}
+
+/** An empty subject usually comes from a missing secret in CI. Falling back to the lab would pass without testing the server. */
+function chooseSubject(flags: TargetFlags, config: Config): string {
+  const text = flagOr(flags.subject, 'subject', config.subject)
+  if (text === undefined && process.env.GOLDENEYE_SUBJECT === undefined) return 'lab'
+  if (text?.trim()) return text
+  throw new UsageError(
+    `${text === undefined ? 'GOLDENEYE_SUBJECT' : '--subject'} is empty, so there is no server to test`,
+    'set it to a URL such as postgres://user@host:5432/db, or to "lab"; in CI, check that the secret exists',
   )
 }
 

@@ -130,7 +130,7 @@ export const TARGETS: Flags = {
   '--unprotected <database>':
     'send statements as they are written, also to tables that goldeneye did not make; names the database of the subject',
   '--server-log <file>':
-    "the log of the server, or a command that prints it, like 'docker logs -f db': what sanitizers, panics and assertions say there is a finding",
+    "the log of the server, or a command that prints it, like 'docker logs -f --tail 0 db': what sanitizers, panics and assertions say there is a finding",
   '--restart <command>':
     'a shell command that starts the endpoint again when a statement has ended or blocked it',
   ...CONFIG,

@@ -18,6 +18,7 @@ import {
 } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { generic } from '../../targets/profile/generic.js'
 import { profileNamed } from '../../targets/profile/named.js'
+import { FaultJournal } from '../output/fault-journal.js'
 import { noteLine } from '../output/lines.js'
 import { nextScope } from '../surroundings.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
@@ -28,7 +29,8 @@ type PgSpec = Extract<TargetSpec, { kind: 'pg' }>
 /** Opens an endpoint that was running before and goes on afterwards. Throws UsageError where it cannot be used. */
 export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<OpenedSide> {
   const { faults } = around
-  const control = faults && ((nodes: ClusterNodes) => commandControl(faults, nodes))
+  const journal = faults && new FaultJournal(faults, around)
+  const control = journal && ((nodes: ClusterNodes) => journal.watch(commandControl(faults, nodes)))
   return openPgSide(spec, { ...around, control }, () => {
     const end = beginOnEndpoint()
     return ({ isClean }) => {

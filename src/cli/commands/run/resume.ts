@@ -53,7 +53,14 @@ export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest
   const { started, summary } = resumed
   const had = flagsOf(started)
   const now = Object.fromEntries(Object.entries(given).filter(([, value]) => isGiven(value)))
-  for (const name of ['reference', 'subject', 'profile', 'mutant', 'unprotected'] as const) {
+  for (const name of [
+    'reference',
+    'subject',
+    'profile',
+    'mutant',
+    'unprotected',
+    'scratch',
+  ] as const) {
     const [other, before] = [given[name], had[name] ?? USUAL[name]]
     if (other !== undefined && withoutPassword(other) !== before)
       throw contradiction(name, withoutPassword(other), before)
