@@ -5,6 +5,7 @@ import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
 import { loadableExtensions } from '../../src/targets/duckdb/extension-files.js'
 import {
   findDefaultCatalogs,
+  narrowCatalogs,
   verifyCatalogs,
 } from '../../src/targets/postgres-protocol/default-catalog.js'
 import {
@@ -51,6 +52,7 @@ test('a default DuckLake is found although current_database() hides it, and need
     'returning',
   )
   expect(await query('SELECT count(*) FROM sales.snapshots()')).toMatchObject({ rows: [['1']] })
+  expect(await narrowCatalogs(catalogs, 'goldeneye_1', query)).toMatchObject([{ name: 'sales' }])
 
   const withoutPath = (sql: string) => query(sql.replace('in_search_path', 'no_such_function'))
   expect(await findDefaultCatalogs(withoutPath)).toContainEqual({

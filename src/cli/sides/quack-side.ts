@@ -1,6 +1,7 @@
 import type { QuackSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
 import { OwnNamesOnEndpoint } from '../../targets/postgres-protocol/cleanup/find-own.js'
+import { restrictProfile } from '../../targets/postgres-protocol/deployment.js'
 import { ownFolder } from '../../targets/processes/own-folder.js'
 import { quack, quackAsReference } from '../../targets/profile/quack.js'
 import { connectQuack, openQuackTarget } from '../../targets/quack/open-quack.js'
@@ -41,7 +42,10 @@ export async function openQuackSide(spec: QuackSpec, around: SideEnvironment): P
   }
   const target = await open(around.role)
   const again = async (name: string) => ({ target: await open(name) })
-  const profile = around.role === 'reference' ? quackAsReference : quack
+  const profile = restrictProfile(
+    around.role === 'reference' ? quackAsReference : quack,
+    target.deployment,
+  )
   return { target, profile, duckdb: target.duckdb, again }
 }
 

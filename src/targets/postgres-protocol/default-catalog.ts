@@ -1,7 +1,9 @@
 import { UsageError } from '../../model/errors.js'
 import type { Outcome } from '../../model/outcome.js'
 import { shellWord } from '../../model/shell-word.js'
+import { quoteIdentifier } from '../../sql/identifiers.js'
 import { firstCell } from '../first-cell.js'
+import { ScopeSchemas } from '../scope-schemas.js'
 
 type Query = (sql: string) => Promise<Outcome>
 
@@ -74,6 +76,21 @@ export function verifyCatalogs(
         `If the lake is disposable, add --scratch ${shellWord(name)}. Otherwise connect to a database that is not a lake, such as /memory.`,
       )
   }
+}
+
+/** Finds the candidate that receives a new schema. This writes, so call verifyCatalogs first. */
+export async function narrowCatalogs(
+  catalogs: readonly Catalog[],
+  schema: string,
+  query: Query,
+): Promise<readonly Catalog[]> {
+  if (catalogs.filter(({ storage }) => storage !== 'unknown').length < 2) return catalogs
+  const schemas = new ScopeSchemas()
+  await schemas.create(schema, query)
+  const home = await schemas.databaseOf(schema, '', query)
+  await query(`DROP SCHEMA IF EXISTS ${quoteIdentifier(schema)}`)
+  const found = catalogs.filter(({ name }) => name === home)
+  return found.length > 0 ? found : catalogs
 }
 
 export function mayBeFile({ storage }: Catalog): boolean {

@@ -10,6 +10,7 @@ import { type CheckedEndpoint, checkEndpoint, findCatalogsOn } from './check-end
 import { dropLeftovers } from './cleanup/leftovers.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
+import { narrowCatalogs } from './default-catalog.js'
 import { type Deployment, findTraits, needsCheckpoints, restrictProfile } from './deployment.js'
 import { duckdbWithin } from './duckdb-within.js'
 import { PgNode } from './pg-node.js'
@@ -34,10 +35,13 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const name = options.probeName ?? `${OWN_PREFIX}probe_${process.pid}`
     const { check, files } = options
     const containment = rulesOf(options)
-    const deployment = await findDeployment(nodes, leader, { ...options, containment })
-    const known = { ...deployment, nodes, leader, name, tables: base.tables }
+    const candidates = await findDeployment(nodes, leader, { ...options, containment })
+    const known = { ...candidates, nodes, leader, name, tables: base.tables }
     const checked: CheckedEndpoint = check ? await checkEndpoint(check, known) : known
     const { tables, noSchema } = checked
+    const ask = (sql: string) => leader.query(sql)
+    const catalogs = await narrowCatalogs(candidates.catalogs, `${name}_home`, ask)
+    const deployment = { ...candidates, catalogs }
     const skipsCancel = options.skipsCancelProbe || deployment.isPooled
     const probed = isUnknown ? await probeNode(leader, { name, files, skipsCancel }, base) : profile
     const found = restrictProfile(probed, deployment)
@@ -49,7 +53,6 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       : await dropLeftovers(leader, name, { profile: able, isRisky: false })
     const isCreated = Boolean(left?.dropped.length)
     const reader = await statementReader()
-    const ask = (sql: string) => leader.query(sql)
     const duckdb = await duckdbWithin(ask, { said: version, profile: found })
     await containment.functions?.learnFrom(ask, reader)
     const seen = { profile: { ...able, tables }, version, duckdb, reader, noSchema, containment }

@@ -6,7 +6,11 @@ import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-tar
 import { loadableExtensions } from '../duckdb/extension-files.js'
 import { firstCell } from '../first-cell.js'
 import { verifyNamed, verifyOwnPlace } from '../postgres-protocol/cleanup/own-place.js'
-import { findDefaultCatalogs, verifyCatalogs } from '../postgres-protocol/default-catalog.js'
+import {
+  findDefaultCatalogs,
+  narrowCatalogs,
+  verifyCatalogs,
+} from '../postgres-protocol/default-catalog.js'
 import { findTraits } from '../postgres-protocol/deployment.js'
 import { duckdbWithin } from '../postgres-protocol/duckdb-within.js'
 import { quack } from '../profile/quack.js'
@@ -86,11 +90,13 @@ async function reached(server: QuackServer, options: QuackOptions): Promise<Quac
   const { address } = options.place
   const ask: RunQuery = (sql) => server.administer(sql, probe)
   await verifyNamed(unprotected, { address, query: ask })
-  const deployment = { catalogs: await findDefaultCatalogs(ask), scratch }
+  const candidates = await findDefaultCatalogs(ask)
   if (unprotected === undefined) {
-    verifyCatalogs(address, deployment.catalogs, scratch)
+    verifyCatalogs(address, candidates, scratch)
     await verifyPlace(probe, address, ask)
   }
+  const catalogs = await narrowCatalogs(candidates, `${probe.schema}_home`, ask)
+  const deployment = { catalogs, scratch }
   for (const trait of findTraits(deployment, quack)) containment.traits?.add(trait)
   const said = firstCell(await ask('SELECT version()')) ?? 'unknown'
   const duckdb = await duckdbWithin(ask, { said, profile: quack })

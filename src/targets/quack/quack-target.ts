@@ -53,6 +53,10 @@ export class QuackTarget implements Target {
     return this.parts.facts
   }
 
+  get deployment(): Deployment {
+    return this.parts.deployment
+  }
+
   get duckdb(): DuckDBWithin | undefined {
     return this.parts.duckdb
   }
