@@ -42,8 +42,8 @@ test(
         GITHUB_ACTION_PATH: ROOT,
         GITHUB_STEP_SUMMARY: join(place.folder, page),
         COMMAND: 'run types --seed 1 --cases 1 --name "two $(touch executed) words"',
-        GOLDENEYE_SUBJECT: subject,
-        GOLDENEYE_BASELINE: baseline,
+        INPUT_SUBJECT: subject,
+        INPUT_BASELINE: baseline,
       })
     const pageOf = (name: string) => readFileSync(join(place.folder, name), 'utf8')
 
@@ -74,6 +74,31 @@ test(
   },
 )
 
+test("the GitHub action rejects an empty subject, and keeps the job's own", async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.sql'), 'SELECT 1 AS one;\n')
+  const steps = linesOf('action.yml', /^ +run: (.+)$/gm)
+  const env = { GITHUB_ACTION_PATH: ROOT, COMMAND: 'replay a.sql', INPUT_SUBJECT: '' }
+  const empty = await job(place, steps, env)
+  expect([empty.code, empty.stderr]).toEqual([
+    2,
+    expect.stringContaining('GOLDENEYE_SUBJECT is empty'),
+  ])
+  const inherited = await job(place, steps, { ...env, GOLDENEYE_SUBJECT: 'duckdb' })
+  expect([inherited.code, inherited.stdout]).toEqual([0, expect.stringMatching(/^subject duckdb/m)])
+})
+
+test('the GitLab template merges the code quality reports of several runs', async () => {
+  const place = newPlace()
+  for (const run of ['2026-a', '2026-b']) {
+    mkdirSync(join(place.folder, 'reports', run), { recursive: true })
+    writeFileSync(join(place.folder, 'reports', run, 'codequality.json'), `["${run}"]`)
+  }
+  const merge = linesOf('examples/ci/gitlab.yml', /after_script:\n +- (.+)/g)
+  const [file] = linesOf('examples/ci/gitlab.yml', /codequality: (.+)/g)
+  expect((await job(place, [...merge, `cat ${file}`], {})).stdout).toBe('["2026-a","2026-b"]\n')
+})
+
 test("the GitLab template's own script, and the files that its job keeps", TIMEOUT, async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a $(session).sql'), 'SELECT 1 AS one;\n')
@@ -81,7 +106,7 @@ test("the GitLab template's own script, and the files that its job keeps", TIMEO
   symlinkSync(MAIN, join(place.folder, 'node_modules/.bin/goldeneye'))
   const script = linesOf('examples/ci/gitlab.yml', /^ {4}- (\w.* .*)$/gm)
   const kept = linesOf('examples/ci/gitlab.yml', /^ +(?:junit|codequality): (.+)$/gm)
-  expect([script.length, kept.length]).toEqual([3, 2])
+  expect([script.length, kept.length]).toEqual([5, 2])
   const ran = await job(place, [...script, `ls ${kept.join(' ')}`], {
     GOLDENEYE_COMMAND: 'replay "a $(session).sql"',
     GOLDENEYE_SUBJECT: 'duckdb',

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
 import { type Engine, runInMemory } from '../../../bench/parts/transactions-in-memory.js'
-import { judgeTransactions } from '../../../oracles/isolation/isolation.js'
+import { acknowledgedWrites } from '../../../oracles/acknowledged-writes/acknowledged-writes.js'
+import { isolation, judgeTransactions } from '../../../oracles/isolation/isolation.js'
 import type { Sight } from '../../../oracles/isolation/wrong-order.js'
+import { lostWrites } from '../../../src/campaign/events/client-writes.js'
 import { transactionsIn } from '../../../src/judge/transactions.js'
 import type { ClientEvent, TransactionStep } from '../../../src/model/client.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
+import { absentTarget } from '../../../src/targets/absent.js'
+import { postgres } from '../../../src/targets/profile/postgres.js'
 
 const SNAPSHOT: Sight = { isApart: () => false, mayLag: false, isSerializable: false }
 const SERIALIZABLE: Sight = { ...SNAPSHOT, isSerializable: true }
@@ -14,16 +18,18 @@ const STANDBY: Sight = { ...SNAPSHOT, isApart: ({ session }) => session === 'r' 
 const LAGGING: Sight = { ...STANDBY, mayLag: true }
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
+const CANCELLED: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'cancelled' }
 const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: 'it is gone' }
 
 /**
  * Statements in the order of time. `a(` begins a transaction of session a, `a)` commits it, `a!` rolls it back, and `a?`
  * commits it without an answer. x and y are lists, r and s registers: `ax+1` appends 1, `ar=1` writes it, and `ax:0,1` reads.
+ * `a~` is a COMMIT that goldeneye cancels.
  */
 function historyOf(text: string): readonly ClientEvent[] {
   return text.split(' ').flatMap((word, at): readonly ClientEvent[] => {
     const [, session = '', end, name = '', how, said = ''] =
-      /^(\w)(?:([()!?])|(\w)([+=:])([\d,]+))$/.exec(word) ?? []
+      /^(\w)(?:([()!?~])|(\w)([+=:])([\d,]+))$/.exec(word) ?? []
     const table = 'xy'.includes(name) ? 'lists' : 'registers'
     const key = 'xyrs'.indexOf(name) % 2
     const does: TransactionStep =
@@ -33,7 +39,7 @@ function historyOf(text: string): readonly ClientEvent[] {
           ? { kind: 'read', table }
           : { kind: how === '+' ? 'append' : 'write', table, key, value: Number(said) }
     const rows: Outcome = { kind: 'rows', columns: [], rows: [[String(key), said]] }
-    const outcome = end === '?' ? LOST : how === ':' ? rows : DONE
+    const outcome = end === '~' ? CANCELLED : end === '?' ? LOST : how === ':' ? rows : DONE
     const sent = statement(end === '!' ? 'ROLLBACK' : word)
     const times = { invokedNs: BigInt(at), completedNs: BigInt(at) }
     return [
@@ -169,4 +175,54 @@ test.each<readonly [Engine, shownAs: string, sight: Sight]>([
   ['stale-replica', 'stale-read', SNAPSHOT],
 ])('the engine %s is always flagged as %s', (engine, shownAs, sight) => {
   expect(shown(engine, sight)).toEqual(SEEDS.map(() => shownAs))
+})
+
+const KILL: ClientEvent = {
+  kind: 'fault',
+  session: 'f',
+  action: 'kill',
+  node: 'n1',
+  invokedNs: 0n,
+  completedNs: 0n,
+  outcome: DONE,
+}
+
+test.each([
+  ['overwritten values', 'a( ar:0 ar=1 a) b( br:1 br=2 b) c( cr:2 c)', 0, 'agree agree'],
+  [
+    'a chain through an unknown commit',
+    'a( ar:0 ar=1 a) b( br:1 br=2 b? c( cr:2 c)',
+    0,
+    'agree agree',
+  ],
+  [
+    'two lost updates',
+    'a( ar:0 ar=1 a) a( ar:1 ar=2 a) b( br:0 br=3 b) c( cr:3 c)',
+    2,
+    'mismatch mismatch',
+  ],
+  ['a lost append', 'a( ax+1 a) b( bx+2 b) c( cx:0,2 c)', 1, 'mismatch mismatch'],
+  ['no final read', 'a( ax+1 a)', undefined, 'inconclusive agree'],
+  [
+    'a cancelled commit that vanishes',
+    'a( ax+1 a~ c( cx:0,1 c) b( bx+2 b) c( cx:0,2 c)',
+    0,
+    'agree agree',
+  ],
+  [
+    'a visible commit that vanishes',
+    'a( ax+1 a? c( cx:0,1 c) b( bx+2 b) c( cx:0,2 c)',
+    0,
+    'agree mismatch',
+  ],
+])('a failover with %s has the right count of lost writes', (_, text, count, verdicts) => {
+  const clients = [[KILL, ...historyOf(text)]]
+  const plan = { sessions: [], steps: [], features: [] }
+  const history = { target: absentTarget.facts, records: [], state: [] }
+  const concurrent = { plan, clients, positions: [], leftOut: [] }
+  const evidence = { plan, reference: history, subject: history, concurrent }
+  expect(lostWrites(clients)?.count).toBe(count)
+  expect(
+    [acknowledgedWrites, isolation].map((one) => one.judge(evidence, postgres).kind).join(' '),
+  ).toBe(verdicts)
 })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { findMissingEvidence } from '../../../src/report/claims.js'
 import { finalSummary } from '../../../src/report/console/final.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { lostText } from '../../../src/report/faults.js'
@@ -119,4 +120,28 @@ test('many sessions share the height, and nodes keep theirs', () => {
   expect(page.match(/class="lane"/g)).toHaveLength(2 + 500)
   expect(page).toContain('>leads</text>')
   expect(Number(/viewBox="0 -8 1000 (\d+)"/.exec(page)?.[1])).toBeLessThan(800)
+})
+
+test('a fault that works does not hide one that does nothing', () => {
+  const faults = [
+    fault('pause', { node: 'n2' }),
+    fault('kill', { node: 'n1', because: 'it still answers' }),
+  ]
+  expect(said({ faults })).toMatch(/^n2 paused, kill of n1 failed /)
+  expect(findMissingEvidence(summaryOf({ faults }).claims)?.reason).toBe(
+    'could not verify that acknowledged writes survive "kill" (0 of 1 fault): it still answers',
+  )
+  expect(findMissingEvidence(summaryOf().claims)).toBeUndefined()
+})
+
+test('a case without a count of lost writes says so, and is no evidence', () => {
+  const summary = summarize(numbered([started, CAUSED, finishedCase(0, { workload: 'failover' })]))
+  expect(reportPage(summary, 'r')).toContain('losses unknown')
+  expect(findMissingEvidence(summary.claims)?.reason).toContain('could not be read afterwards')
+})
+
+test('the page shows the outage first, and the chart before the oracles', () => {
+  expect(reportPage(summaryOf(), 'r')).toMatch(
+    /nobody could write for 400 ms.*class="facts".*<svg class="chart".*>Oracles</s,
+  )
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type PastRun, pastRun } from '../../../src/report/history/past-run.js'
 import { trendsIn } from '../../../src/report/history/trends.js'
-import { historyText } from '../../../src/report/html/history-page.js'
+import { historyPage, historyText } from '../../../src/report/html/history-page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { syntheticRun } from './synthetic-run.js'
 
@@ -84,4 +84,13 @@ test('nor is a finding with the same answers, whose case became smaller this tim
   }
   expect(historyText([runOf('a'), runOf('b')])).not.toMatch(/new|gone/)
   expect(runOf('a').findings[0]?.alsoAs).toEqual([past.findings[0]?.id])
+})
+
+test('the page shows run names, short versions and distinct axis labels', () => {
+  const versions = ['v1.5.6', 'PostgreSQL 15.8 (Debian 15.8-0) on x86_64, compiled by gcc']
+  const run = { ...past, name: 'before-upgrade', versions, reached: 1 }
+  const page = historyPage([run, run])
+  expect(page).toContain('before-upgrade')
+  expect(page).toContain('>PostgreSQL 15.8<')
+  expect(page.match(/(?<=text-anchor="end">)\d+/g)?.slice(-3)).toEqual(['0', '1', '2'])
 })

@@ -352,3 +352,15 @@ test('a probe whose answer breaks off says nothing of its transaction', () => {
     ]),
   ).toContain('status at 1')
 })
+
+test('commits that the oracle cannot follow are inconclusive', () => {
+  const insert = 'INSERT INTO ducklake_snapshot SELECT max(snapshot_id) + 1 FROM ducklake_snapshot'
+  expect(
+    judge([
+      ['a', BEGIN],
+      ['a', LATEST, newest(0)],
+      ['a', insert],
+      ['a', 'COMMIT'],
+    ]),
+  ).toBe('inconclusive')
+})

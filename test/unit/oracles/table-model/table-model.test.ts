@@ -228,3 +228,13 @@ test.each([
     expect(predicted.length / writes.length).toBeGreaterThan(SHARE_MIN)
   },
 )
+
+test.each([
+  ['random()', 'inconclusive'],
+  ['0.5', 'agree'],
+])('the model agrees only with writes that it has checked: %s', async (value, kind) => {
+  const { trial } = await ofText(
+    `CREATE TABLE r (x DOUBLE);\nINSERT INTO r VALUES (${value});\nFROM r;`,
+  )
+  expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual([kind])
+})

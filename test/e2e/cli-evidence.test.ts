@@ -1,0 +1,27 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { expectMistake, goldeneye, newPlace } from './cli.js'
+
+test('an empty --subject is a usage error', async () => {
+  const place = newPlace()
+  expectMistake(place, await goldeneye(place, ['run', '--subject', ' ']), {
+    says: '--subject is empty',
+    next: 'secret',
+  })
+})
+
+test('a gate whose commands test nothing exits 3', async () => {
+  const place = newPlace()
+  const config = { gates: { all: ['run types --cases 1 --dry-run'] } }
+  writeFileSync(join(place.folder, 'goldeneye.config.json'), JSON.stringify(config))
+  const { code, stderr } = await goldeneye(place, ['gate', '--subject', 'duckdb'])
+  expect([code, stderr]).toEqual([3, expect.stringContaining('0 of 1 command')])
+})
+
+test('--last-failed does not turn an inconclusive run into a success', async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.sql'), 'SELECT * FROM missing;\n')
+  expect((await goldeneye(place, ['replay', 'a.sql', '--subject', 'duckdb'])).code).toBe(3)
+  expect((await goldeneye(place, ['run', '--last-failed'])).code).toBe(3)
+})
