@@ -168,7 +168,9 @@ export class Contents {
         last = value
       }
     }
+    if (last !== NONE) this.ends[key] = last
   }
+
   private use(value: number, by: number): void {
     const key = this.keys[value]
     if (key === undefined) return

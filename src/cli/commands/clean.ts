@@ -114,6 +114,7 @@ async function cleanEndpoint(
     return await removeAll(found, { rules, isDry, say })
   } finally {
     await endpoint.close()
+    for (const warning of endpoint.warnings) noteLine(mask(warning))
   }
 }
 
