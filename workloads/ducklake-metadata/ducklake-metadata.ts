@@ -81,10 +81,12 @@ export const ducklakeMetadata = defineWorkload({
 
 function plans(context: WorkloadContext): fc.Arbitrary<Plan> {
   const { supports, maxSteps } = context
+  // The commit protocol needs keys. If the default database may lack them, the catalog goes into an attached one.
+  const attached = supports('on-conflict') ? oneIn(4) : fc.constant(true)
   return fc
     .record({
       sessions,
-      attached: attaches(supports) ? oneIn(4) : fc.constant(false),
+      attached: attaches(supports) ? attached : fc.constant(false),
       hidden: attaches(supports) ? oneIn(8) : fc.constant(false),
       birth: birthsOf(context),
       parts: fc.array(intents, { minLength: 4, maxLength: INTENTS_MAX, size: 'max' }),

@@ -13,7 +13,7 @@ import { quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText } from '../../sql/peg/parse.js'
-import { parseDuckType } from '../../types/duck-type.js'
+import { anyDuckType } from '../../types/duck-type.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 import { findRejection, isRefusedAt } from './rejection.js'
 import { needsOfResult, needsOfStep, needsOfSteps } from './statement-needs.js'
@@ -110,7 +110,7 @@ async function isolateResultType(
     const { name } = column.type
     if (context.filterUnproven(needsOfResult(name, results !== undefined)).size === 0) continue
     const cell = expected.rows.find((row) => row[index] !== null)?.[index] ?? null
-    const text = duckdbTextOf(cell, parseDuckType(name))
+    const text = duckdbTextOf(cell, anyDuckType(name))
     const sql = `SELECT CAST(${text === null ? 'NULL' : quoteString(text)} AS ${name})`
     const select = statement(sql, results && { delivery: 'extended', wire: { results } })
     const result = await context.probe({ ...plan, steps: [{ ...last, statement: select }] })

@@ -95,7 +95,11 @@ export function needText(needs: ReadonlySet<string>): string {
   for (const [pattern, words] of KINDS) {
     const found = [...needs].filter((need) => pattern.test(need))
     const names = new Set(found.map((need) => need.replace(pattern, words)))
-    if (names.size > 0) return [...names].join(' with ')
+    if (names.size === 0) continue
+    // The feature may work in another protocol mode, so an unproven mode is part of the reason.
+    const mode = [...needs].find((need) => need.startsWith('delivery:'))
+    if (mode) names.add(mode.replace('delivery:', 'the delivery '))
+    return [...names].join(' with ')
   }
   return 'it'
 }

@@ -137,3 +137,11 @@ function comparable({ statement, error, rows }: Answer): unknown {
   if (compare === 'count') return parsed.length
   return compare === 'bag' ? parsed.map((row) => JSON.stringify(row)).sort() : parsed
 }
+
+test('without keys in the default database, every catalog is in an attached database', () => {
+  const plans = ducklakeMetadata.plan({ supports: (one) => one !== 'on-conflict', maxSteps: 40 })
+  for (const plan of fc.sample(plans, { seed: 1, numRuns: 12 })) {
+    expect(JSON.stringify(plan)).toContain('ATTACH')
+    expect(JSON.stringify(plan)).not.toContain('{schema:lake}')
+  }
+})
