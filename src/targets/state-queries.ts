@@ -17,7 +17,7 @@ function contentsQuery(scope: string, tables: readonly StoredTable[]): string {
       ({ database, schema, name, columns }, i) =>
         `SELECT '${i}', count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))
 FROM (SELECT replace(${rowText('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
-  FROM ${quoteIdentifier(database)}.${quoteIdentifier(schema)}.${quoteIdentifier(name)} AS goldeneye_row)`,
+  FROM ${[database, schema, name].filter(Boolean).map(quoteIdentifier).join('.')} AS goldeneye_row)`,
     )
     .join('\nUNION ALL\n')
 }
@@ -46,7 +46,7 @@ export async function readState(
     .map((entry) => ({ ...entry, columns: stored.get(placeOf(entry)) ?? [] }))
   const entries = withoutViewColumns(all, tables)
   if (tables.length === 0) return report(node, schema, entries, [])
-  const contents = await run(contentsQuery(schema, tables))
+  const contents = await readContents(schema, tables, run)
   if (contents.kind !== 'rows') return unavailable(node, 'the tables could not be read', contents)
   const rows = contents.rows.map(([index, count, digest]) => ({
     ...(tables[Number(index)] as CatalogEntry),
@@ -55,6 +55,27 @@ export async function readState(
     definition: `${count} rows ${digest ?? ''}`,
   }))
   return report(node, schema, entries, rows)
+}
+
+/**
+ * Some servers do not accept the name that their catalog reports for the default database. The retry
+ * omits that name, and still qualifies the databases that the case attached.
+ */
+async function readContents(
+  scope: string,
+  tables: readonly StoredTable[],
+  run: RunQuery,
+): Promise<Outcome> {
+  const qualified = await run(contentsQuery(scope, tables))
+  const isAttached = ({ database }: StoredTable) => database.startsWith(`${scope}_`)
+  const others = new Set(
+    tables.filter((table) => !isAttached(table)).map(({ database }) => database),
+  )
+  if (qualified.kind !== 'error' || others.size !== 1) return qualified
+  const unqualified = tables.map((table) =>
+    isAttached(table) ? table : { ...table, database: '' },
+  )
+  return run(contentsQuery(scope, unqualified))
 }
 
 /** They follow from the view's text, and a node knows them only once the view was used. */
