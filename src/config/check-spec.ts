@@ -1,7 +1,8 @@
+import { parseMutants } from '../faults/stack.js'
 import { unknownName } from '../model/nearest.js'
 import { PROFILES } from '../targets/profile/named.js'
 import { isProfilePath, readProfileFile } from '../targets/profile/profile-file.js'
-import { mutantNamed, postgresMutantNamed, urlMutantNamed } from './mutant.js'
+import { postgresMutantNamed, urlMutantNamed } from './mutant.js'
 import type { TargetSpec } from './target-spec.js'
 
 export function checkSpec(spec: TargetSpec): void {
@@ -17,7 +18,7 @@ export function checkSpec(spec: TargetSpec): void {
       if (spec.catalog !== undefined) checkSpec(spec.catalog)
       return
     case 'lab':
-      if (spec.mutant !== undefined) mutantNamed(spec.mutant)
+      if (spec.mutant !== undefined) parseMutants(spec.mutant)
       return
     case 'pg':
       if (spec.mutant !== undefined) urlMutantNamed(spec.mutant)

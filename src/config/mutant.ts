@@ -1,26 +1,22 @@
-import { isForAnyServer, isProxyMutant, MUTANTS, type MutantName } from '../faults/mutants.js'
+import { isForAnyServer, isProxyMutant } from '../faults/mutants.js'
+import { type MutantStack, parseMutants } from '../faults/stack.js'
 import { UsageError } from '../model/errors.js'
-import { unknownName } from '../model/nearest.js'
 
-export function mutantNamed(name: string): MutantName {
-  const found = MUTANTS.find((mutant) => mutant.name === name)
-  if (found) return found.name
-  const known = MUTANTS.map((mutant) => mutant.name)
-  throw unknownName('there is no mutant', name, known, 'npx goldeneye list mutants')
+export { findMutant as mutantNamed } from '../faults/stack.js'
+
+export function postgresMutantNamed(text: string): MutantStack {
+  const name = parseMutants(text).find((one) => !isProxyMutant(one))
+  if (name === undefined) return text as MutantStack
+  throw new UsageError(`the mutant "${name}" needs the lab`, elsewhere(`lab:mutant=${text}`))
 }
 
-export function postgresMutantNamed(name: string): MutantName {
-  const known = mutantNamed(name)
-  if (isProxyMutant(known)) return known
-  throw new UsageError(`the mutant "${name}" needs the lab`, elsewhere(`lab:mutant=${name}`))
-}
-
-export function urlMutantNamed(name: string): MutantName {
-  const known = postgresMutantNamed(name)
-  if (isForAnyServer(known)) return known
+export function urlMutantNamed(text: string): MutantStack {
+  const stack = postgresMutantNamed(text)
+  const name = parseMutants(stack).find((one) => !isForAnyServer(one))
+  if (name === undefined) return stack
   throw new UsageError(
     `the mutant "${name}" is only for servers that goldeneye starts, because it executes statements where nobody expects them`,
-    elsewhere(`lab:mutant=${name}`),
+    elsewhere(`lab:mutant=${text}`),
   )
 }
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
-import type { MutantName } from '../../faults/mutants.js'
 import { FaultyConnections } from '../../faults/proxy/faulty-connections.js'
+import type { MutantStack } from '../../faults/stack.js'
 import { CONNECT_TIMEOUT_MS } from './connection/connect.js'
 import { encryptionOf, openTransport } from './connection/transport.js'
 import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
@@ -15,7 +15,7 @@ export interface FaultyEndpoints {
 /** Puts a proxy of this process with a fault before each server. `isStandby` tells which of them are standbys. */
 export async function withFault(
   upstream: readonly ConnectionSettings[],
-  mutant: MutantName,
+  mutant: MutantStack,
   isStandby: (at: number) => boolean = () => false,
 ): Promise<FaultyEndpoints> {
   const started: FaultyServer[] = []
@@ -58,7 +58,7 @@ interface FaultyServer {
 
 async function faultyServer(
   upstream: ConnectionSettings,
-  mutant: MutantName,
+  mutant: MutantStack,
   isStandby: () => boolean,
 ): Promise<FaultyServer> {
   const connect = () => connected(upstream)
