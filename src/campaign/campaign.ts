@@ -24,6 +24,7 @@ import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import { Agenda, trackOf } from './agenda.js'
 import { type endsAsIn, withoutHiddenState } from './as-in-baseline.js'
+import type { CaseJudge } from './case-judge.js'
 import { CaseRemarks } from './case-remarks.js'
 import { type CaseRun, mustRunAlone, runAtOnce } from './cases-at-once.js'
 import { caseFinished } from './events/case-events.js'
@@ -57,6 +58,8 @@ export interface CampaignSettings extends Investigation {
   /** What the subject refuses, learned while cases run and left out of them. Without it, a refusal is a finding. */
   readonly refusals?: Refusals
   readonly learned?: Learned
+  /** Replaces the default policy, under which every mismatch is a finding. */
+  readonly createJudge?: (sides: Sides, options: CampaignSettings) => CaseJudge
   /** Both sides, once for each case that runs at the same time. By default one case runs after the other. */
   readonly lanes?: readonly Sides[]
   readonly pause: (ms: number) => Promise<void>
@@ -131,6 +134,7 @@ class Campaign {
   private readonly startedMs: number
   private readonly known: KnownDifferences
   private readonly findings: Findings
+  private readonly caseJudge: CaseJudge | undefined
   private readonly trials: SupportedTrials
   private readonly questionTrials: SupportedTrials
   private current: CaseId = { workload: '', seed: '', index: 0 }
@@ -173,7 +177,8 @@ class Campaign {
       })
     this.trials = trialsWithin(settings.timeoutMs)
     this.questionTrials = trialsWithin(Math.min(settings.timeoutMs, QUESTION_MS_MAX))
-    own?.listen((lost) => this.findings.lost(lost))
+    this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
+    if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
   }
 
   async run(): Promise<CampaignEnd> {
@@ -185,6 +190,7 @@ class Campaign {
       this.cut = error
       end = this.endOf(error)
     } finally {
+      await this.caseJudge?.finish()
       await this.findings.end(this.cut, this.options.budget.maxFindings)
     }
     if (end === TIME_IS_UP) this.reportSkippedChecks()
@@ -264,6 +270,7 @@ class Campaign {
   /** Takes cases for the other workers. A workload's first case shows what an unknown server rejects, so it runs alone. */
   private takeAlong(workload: string): PlannedCase[] {
     const { lanes = [], refusals } = this.options
+    if (this.caseJudge) return []
     if (lanes.length < 2 || (refusals !== undefined && !this.tried.has(workload))) return []
     const most = lanes.length * TAKEN_PER_LANE - 1
     return this.agenda.takeAlong(workload, most).map((one) => this.plan(one))
@@ -334,6 +341,10 @@ class Campaign {
     this.current = id
     this.findings.begin(id)
     this.options.tell?.(`${id.workload} #${id.index}: running`)
+    if (this.caseJudge) {
+      const { evidence } = await this.caseJudge.run(id, plan)
+      return this.options.learned?.see(id.workload, evidence)
+    }
     const startedMs = this.options.nowMs()
     const part = ran?.part ?? (await trials.run(plan))
     const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
@@ -423,7 +434,7 @@ class Campaign {
     if (budget.durationMs !== undefined && nowMs() - this.startedMs >= budget.durationMs) {
       return TIME_IS_UP
     }
-    const { count } = this.findings
+    const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
     if (budget.maxFindings !== undefined && count >= budget.maxFindings) {
       return { kind: 'budget', reason: `${count} findings are enough` }
     }

@@ -13,10 +13,14 @@ import type { RecordedCase } from './suite/suite-folder.js'
 const LISTED_MAX = 50
 const SQL_LENGTH_MAX = 200
 
+type CheckedResults = Omit<CaseVerdict, 'run'> & {
+  readonly run: Pick<CaseVerdict['run'], 'results'>
+}
+
 /** The event from which the exit code is computed. */
 export function describeCheckedCase(
   { id, name, plan, expectations }: RecordedCase,
-  { run, changes, unverified, nondeterministic }: CaseVerdict,
+  { run, changes, unverified, nondeterministic }: CheckedResults,
 ): EventBody {
   const locate = (check: CheckLocation) => {
     const sql = statementAt(plan, parseStepIndex(check))?.sql

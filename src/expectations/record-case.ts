@@ -1,6 +1,7 @@
 import { hasUnrepeated } from '../findings/attribution/reference-stability.js'
 import { isOfRows } from '../model/gravity.js'
 import type { Plan } from '../model/plan.js'
+import type { CheckResults } from './checks/check-result.js'
 import { type Expectations, recordExpectations } from './expectation.js'
 import {
   type CheckContext,
@@ -14,39 +15,37 @@ export const DEFAULT_RUNS = 3
 /** A case with one unstable check probably has more, so it is run this many times as often. */
 const UNSTABLE_RUNS_FACTOR = 3
 
-export interface Recording {
-  readonly first: CheckedRun
-  readonly expectations: Expectations
-}
+/** Collects repeated runs of one case, and combines them into expectations. */
+export class CaseRecorder {
+  readonly results: CheckResults[] = []
+  private isDeterministic = false
 
-/** Runs a case repeatedly and records its checks. `first` is an execution that has already finished. */
-export async function recordCase(
-  plan: Plan,
-  context: CheckContext,
-  options: { readonly runs: number; readonly first?: CheckedRun },
-): Promise<Recording> {
-  const raw = options.first ?? (await runChecks(plan, context))
-  const hasWrongRows = [...raw.results.values()].some(
-    ({ failure }) => failure && isOfRows(failure.kind),
-  )
-  const first = hasWrongRows ? await dropNondeterministic(raw, context) : raw
-  const results = [first.results]
-  const repeatUntil = async (count: number): Promise<Expectations> => {
-    while (results.length < count) {
-      const run = await runChecks(plan, context)
-      results.push(
-        (hasUnrepeated(first.trial.evidence) ? await dropNondeterministic(run, context) : run)
-          .results,
-      )
-    }
-    return recordExpectations(results)
+  constructor(
+    private readonly plan: Plan,
+    private readonly context: CheckContext,
+  ) {}
+
+  /** Adds a finished run. Wrong rows are recorded only if the reference is deterministic. */
+  async add(raw: CheckedRun): Promise<void> {
+    const hasWrongRows = [...raw.results.values()].some(
+      ({ failure }) => failure && isOfRows(failure.kind),
+    )
+    const isDoubted = hasWrongRows && !this.isDeterministic
+    const run = isDoubted ? await dropNondeterministic(raw, this.context) : raw
+    if (isDoubted) this.isDeterministic = !hasUnrepeated(run.trial.evidence)
+    this.results.push(run.results)
   }
-  const expectations = await repeatUntil(options.runs)
-  const isUnstable = [...expectations.values()].some(({ status }) => status === 'unstable')
-  return {
-    first,
-    expectations: isUnstable
-      ? await repeatUntil(options.runs * UNSTABLE_RUNS_FACTOR)
-      : expectations,
+
+  async repeatUntil(runs: number): Promise<void> {
+    while (this.results.length < runs) await this.add(await runChecks(this.plan, this.context))
+  }
+
+  /** Completes the runs, with extra ones if a check is unstable. */
+  async finish(runs: number): Promise<Expectations> {
+    await this.repeatUntil(runs)
+    const expectations = recordExpectations(this.results)
+    if (![...expectations.values()].some(({ status }) => status === 'unstable')) return expectations
+    await this.repeatUntil(runs * UNSTABLE_RUNS_FACTOR)
+    return recordExpectations(this.results)
   }
 }

@@ -1,18 +1,19 @@
+import { caseFinished } from '../campaign/events/case-events.js'
 import { Refusals } from '../campaign/refusals/refusals.js'
-import { SupportedTrials } from '../campaign/refusals/supported-trials.js'
-import { parseCase, printCase } from '../cases/case-file.js'
+import { type SupportedTrial, SupportedTrials } from '../campaign/refusals/supported-trials.js'
 import { restOfCase } from '../findings/rest-of-case.js'
 import type { Evidence } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { EventBody } from '../report/events.js'
 import { untilReached } from '../trial/until-reached.js'
+import { describeCheckedCase } from './case-event.js'
 import { formatCheckId } from './checks/check-result.js'
+import { checkTrial } from './checks/check-trial.js'
 import { endsSession } from './checks/step-checks.js'
 import { compareResults } from './compare.js'
 import type { Expectations } from './expectation.js'
-import { recordCase } from './record-case.js'
-import { RegressionLog } from './regression-log.js'
-import type { CheckContext } from './run-checks.js'
+import { CaseRecorder } from './record-case.js'
+import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
 
 export interface CaseToRecord extends SuiteCase {
@@ -27,40 +28,85 @@ const CONTINUATIONS_MAX = 3
 /** Added to the index of a case for each continuation, so that reports can tell them apart. */
 const CONTINUATION_INDEX_STEP = 100_000
 
-/** Records the expectations for each case. Throws TargetLost and Interrupted. */
+interface StartedCase extends Omit<CaseToRecord, 'origin'> {
+  readonly recorder: CaseRecorder
+}
+
+type Emit = (event: EventBody) => void
+
+/**
+ * Records the expectations for each case. The whole suite is repeated, and not each case by itself,
+ * because a server may leak state from one case into later ones. Throws TargetLost and Interrupted.
+ */
 export async function recordSuite(
   cases: readonly CaseToRecord[],
   context: CheckContext & { readonly runs: number },
-  emit: (event: EventBody) => void,
+  emit: Emit,
 ): Promise<RecordedCase[]> {
+  const { runs } = context
   const supported = createSupportedTrials(context)
-  const log = new RegressionLog(context, emit)
-  const recorded: RecordedCase[] = []
-  for (const { origin, previous, ...source } of cases) {
-    context.tell?.(`${source.name}: recording`)
-    const adapted = origin === 'generated' ? await supported.run(source.plan) : undefined
-    let next: Plan | undefined = adapted ? getExecutedPlan(adapted.trial.evidence) : source.plan
-    for (let part = 0; next && part <= CONTINUATIONS_MAX; part += 1) {
-      const startedMs = context.nowMs()
-      // Later checks run the case as it is read from its file, so the recording does too.
-      const { plan } = parseCase(printCase({ header: {}, plan: next }), source.name)
-      const { first, expectations } = await recordCase(plan, context, { runs: context.runs })
-      const name = part === 0 ? source.name : `${source.name}-part${part + 1}`
-      const id = { ...source.id, index: source.id.index + part * CONTINUATION_INDEX_STEP }
-      const changes = (
-        previous && part === 0 ? compareResults(previous, first.results) : []
-      ).filter((change) => expectations.get(formatCheckId(change))?.status !== 'unstable')
-      const skipped = part === 0 ? adapted?.refused : undefined
-      recorded.push({ name, id, plan, expectations })
-      log.add(
-        { name, id, plan, expectations },
-        { run: first, changes, unverified: 0, nondeterministic: 0 },
-        { elapsedMs: context.nowMs() - startedMs, skipped },
-      )
-      next = origin === 'stored' ? undefined : findContinuation(first.trial.evidence)
+  const started: StartedCase[] = []
+  for (const source of cases) {
+    context.tell?.(`${source.name}: run 1 of ${runs}`)
+    started.push(...(await startCase(source, { ...context, supported }, emit)))
+  }
+  for (let run = 2; run <= runs; run += 1)
+    for (const { name, recorder } of started) {
+      context.tell?.(`${name}: run ${run} of ${runs}`)
+      await recorder.repeatUntil(run)
     }
+  const recorded: RecordedCase[] = []
+  for (const { recorder, previous, ...source } of started) {
+    context.tell?.(`${source.name}: repeating unstable checks`)
+    const expectations = await recorder.finish(runs)
+    const [results = new Map()] = recorder.results
+    const changes = (previous ? compareResults(previous, results) : []).filter(
+      (change) => expectations.get(formatCheckId(change))?.status !== 'unstable',
+    )
+    recorded.push({ ...source, expectations })
+    emit(
+      describeCheckedCase(
+        { ...source, expectations },
+        { run: { results }, changes, unverified: 0, nondeterministic: 0 },
+      ),
+    )
   }
   return recorded
+}
+
+/** Runs a case and its continuations for the first time, which fixes their plans. */
+async function startCase(
+  { origin, ...source }: CaseToRecord,
+  context: CheckContext & { readonly supported: SupportedTrials },
+  emit: Emit,
+): Promise<StartedCase[]> {
+  const parts: StartedCase[] = []
+  let next: Plan | undefined = source.plan
+  for (let part = 0; next && part <= CONTINUATIONS_MAX; part += 1) {
+    const startedMs = context.nowMs()
+    const adapted: SupportedTrial | undefined =
+      origin === 'generated' ? await context.supported.run(next) : undefined
+    const run: CheckedRun = adapted
+      ? { trial: adapted.trial, results: checkTrial(adapted.trial, context.sides.profile) }
+      : await runChecks(next, context)
+    const plan = adapted ? getExecutedPlan(run.trial.evidence) : next
+    const recorder = new CaseRecorder(plan, context)
+    await recorder.add(run)
+    const name = part === 0 ? source.name : `${source.name}-part${part + 1}`
+    const id = { ...source.id, index: source.id.index + part * CONTINUATION_INDEX_STEP }
+    parts.push({ name, id, plan, recorder, previous: part === 0 ? source.previous : undefined })
+    const elapsedMs = context.nowMs() - startedMs
+    emit(
+      caseFinished(id, run.trial, {
+        elapsedMs,
+        newFeatures: [],
+        mayFail: true,
+        skipped: adapted?.refused,
+      }),
+    )
+    next = origin === 'stored' ? undefined : findContinuation(run.trial.evidence)
+  }
+  return parts
 }
 
 export function createSupportedTrials(context: CheckContext): SupportedTrials {

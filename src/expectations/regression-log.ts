@@ -42,8 +42,8 @@ export class RegressionLog {
         for (const symptom of listSymptoms(result, plan)) this.oldSymptoms.add(symptom)
   }
 
-  /** Reduces and reports the regressions. This cannot change the verdict. */
-  triage(baseline?: CheckContext): Promise<void> {
+  /** Reduces and reports the regressions, and returns their ids. This cannot change the verdict. */
+  triage(baseline?: CheckContext): Promise<ReadonlySet<string>> {
     const old = { symptoms: this.oldSymptoms, baseline }
     return reportRegressions(this.groups.list(), { ...this.context, old }, this.emit)
   }

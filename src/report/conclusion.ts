@@ -86,8 +86,10 @@ export function conclude(
   const isPlain = verdict === 'agree' || verdict === 'findings'
   const prefix = isPlain ? '' : `${verdict === 'our-bug' ? 'a bug in goldeneye' : verdict}: `
   const why = prefix === '' ? '' : `${reason}; `
-  const conclusion = evidence.checks
-    ? `${prefix}${reason}; ${formatCheckCounts(evidence.checks)}`
+  const { checks } = evidence
+  const isAboutChecks = checks && (checks.mode !== 'baseline' || hasFailed(checks))
+  const conclusion = isAboutChecks
+    ? `${prefix}${reason}; ${formatCheckCounts(checks)}`
     : `${prefix}${why}${countSentence(evidence)}`
   // `next`: what to do about findings, or if the run proves nothing.
   return { verdict, exitCode, reason, conclusion, next: nextStep(evidence, verdict) }
@@ -138,7 +140,8 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
     const next = `look why ${first.target} ended, start it again, and run this once more`
     return { reason: `${first.target} is lost: ${first.reason}`, next }
   }
-  if (evidence.checks) return findMissingEvidence(evidence.claims)
+  if (evidence.checks && notRun.every(({ isLeftOut }) => isLeftOut))
+    return findMissingEvidence(evidence.claims)
   if (canary === false) {
     const { executedOnBoth, statements } = evidence.totals
     if (executedOnBoth < statements * EXECUTED_MIN) {

@@ -78,7 +78,12 @@ export async function openSides(
       baseline: before && {
         reference,
         subject: before.target,
-        profile: { ...before.profile, unstable, ...aborts },
+        profile: {
+          ...before.profile,
+          capabilities: sharedCapabilities(left, before),
+          unstable,
+          ...aborts,
+        },
       },
       endpoints,
       restart: restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble)),

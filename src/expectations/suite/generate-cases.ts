@@ -1,9 +1,10 @@
 import { planOf } from '../../generate/sample.js'
 import { caseSeed } from '../../generate/seed.js'
-import type { Plan } from '../../model/plan.js'
+import { type Plan, statementsOf } from '../../model/plan.js'
 import { shortHash } from '../../model/short-hash.js'
 import type { Workload, WorkloadContext } from '../../model/workload.js'
 import { QUESTIONS } from '../../report/case-tables.js'
+import { splitStatements } from '../../sql/split.js'
 import type { SuiteCase } from './suite-folder.js'
 
 export interface GenerationOptions {
@@ -13,10 +14,12 @@ export interface GenerationOptions {
   readonly count?: number
 }
 
-const SEQUENTIAL_CASES = 12
+/** By default, a workload gets cases until they have this many statements in total. */
+const STATEMENTS_PER_WORKLOAD = 600
+const SEQUENTIAL_CASES_MAX = 24
 /** Concurrent and large cases take seconds each. */
 const EXPENSIVE_CASES = 2
-const CANDIDATES_PER_CASE = 4
+const CANDIDATES_PER_CASE = 3
 const CONCURRENT_SESSIONS = 12
 
 export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[] {
@@ -40,11 +43,12 @@ export function generateCases(
   const first = generate(0)
   if (workload.isShownOnce) return [first]
   const wanted =
-    count ?? (first.plan.clients || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES)
+    count ?? (first.plan.clients || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES_MAX)
   const length = wanted * CANDIDATES_PER_CASE
   const cases = selectByFeatures(
     Array.from({ length }, (_, index) => generate(index)),
     wanted,
+    count === undefined ? STATEMENTS_PER_WORKLOAD : Infinity,
   )
   if (!workload.atOnce) return cases
   const clients = { writers: undefined, commits: undefined, sessions: CONCURRENT_SESSIONS }
@@ -52,16 +56,22 @@ export function generateCases(
 }
 
 /** A fixed suite never draws again, so it takes the candidates that together cover the most features. */
-function selectByFeatures(candidates: readonly SuiteCase[], count: number): SuiteCase[] {
+function selectByFeatures(
+  candidates: readonly SuiteCase[],
+  count: number,
+  statementsMax: number,
+): SuiteCase[] {
   const covered = new Set<string>()
   const remaining = new Set(candidates)
   const countNew = ({ plan }: SuiteCase): number =>
     plan.features.filter((name) => !covered.has(name)).length
-  for (let taken = 0; taken < count; taken += 1) {
+  let statements = 0
+  for (let taken = 0; taken < count && statements < statementsMax; taken += 1) {
     const best = [...remaining].reduce((one, other) =>
       countNew(other) > countNew(one) ? other : one,
     )
     remaining.delete(best)
+    statements += statementsOf(best.plan).flatMap(({ sql }) => splitStatements(sql)).length
     for (const name of best.plan.features) covered.add(name)
   }
   return candidates.filter((candidate) => !remaining.has(candidate))

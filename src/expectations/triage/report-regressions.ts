@@ -16,12 +16,13 @@ const REDUCED_GROUPS_MAX = 5
 /** The report lists the regressed checks of further groups without a finding. */
 const REPORTED_GROUPS_MAX = 20
 
-/** Emits one finding for each group, and reduces the most severe ones. */
+/** Emits one finding for each group, and reduces the most severe ones. Returns the finding ids. */
 export async function reportRegressions(
   groups: readonly RegressionGroup[],
   context: CheckContext & { readonly old: OldBugs },
   emit: (event: EventBody) => void,
-): Promise<void> {
+): Promise<ReadonlySet<string>> {
+  const ids = new Set<string>()
   for (const [at, { example, cases }] of groups.slice(0, REPORTED_GROUPS_MAX).entries()) {
     context.tell?.(`reducing regression ${at + 1} of ${groups.length}`)
     const startedMs = context.nowMs()
@@ -44,7 +45,9 @@ export async function reportRegressions(
       emit(event.type === 'finding-closed' ? { ...event, headline } : event)
     for (const { workload, index } of cases)
       emit({ type: 'finding-seen', id: finding.id, workload, index })
+    ids.add(finding.id)
   }
+  return ids
 }
 
 function toFinding(

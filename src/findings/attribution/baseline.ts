@@ -22,7 +22,11 @@ export async function triedOnBaseline(
   const votes: readonly AttributionRun[] = attribution?.votes ?? []
   for (let left = attemptsFor(finding); left > 0; left -= 1) {
     const there = await unlessCutShort(() => tryPlan(plan, baseline, [oracle], quiet))
-    const shown = there && showsAgain(there, signature)
+    if (!there) {
+      const last = { ...vote, says: 'unclear', detail: 'the run was cut short' } as const
+      return { ...finding, attribution: attribution && { ...attribution, votes: [...votes, last] } }
+    }
+    const shown = showsAgain(there, signature)
     if (!shown) continue
     const last = { ...vote, says: 'differs', detail: shown.summary } as const
     const sentence = `baseline: ${baseline.subject.facts.name} shows it, too`

@@ -153,6 +153,8 @@ function againText(words: readonly string[], given: readonly string[]): string {
   const flags = flagsOf(words)
   const more = given.filter((_, at) => {
     const flag = given[at - (at % 2)] ?? ''
+    // A recorded suite has its own seed.
+    if (flag === '--seed' && verbOf(words) === 'check') return false
     return flags.has(flag) && !words.some((word) => word.split('=')[0] === flag)
   })
   const typed = ['npx goldeneye', ...[...words, ...more].map(shellWord)].join(' ')

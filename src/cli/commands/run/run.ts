@@ -34,6 +34,7 @@ import { supportedOracles, supportedWorkloads } from '../../sides/supported.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
+import { applyBaselineRules, createBaselineJudge } from './baseline.js'
 import { Opening } from './opening.js'
 import { removeLeftovers, repairFaults } from './recover.js'
 import { isOver, requestAgain, runToResume, tellResumed } from './resume.js'
@@ -154,7 +155,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
   const { opened, withoutClient, specs, record, search, workloads, oracles } = parts
   const { known, earlier, guidance, interrupt, limit, opening } = parts
   const learned = guidance && new Learned(guidance)
-  const { sides } = opened
+  const sides = applyBaselineRules(opened)
   const asking = (one: Sides) => learned?.asking(one) ?? one
   const emit = (event: EventBody) => record.emit(event)
   const able = supportedWorkloads(workloads, { noun: 'workload', sides, withoutClient }, emit)
@@ -196,6 +197,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       signal: interrupt.signal,
       perturbed: opened.perturbed,
       baseline: opened.baseline,
+      createJudge: createBaselineJudge(opened, emit),
       grammar: duckdbGrammar,
       disturbances: opened.disturbances,
       tell: (phase) => record.within(phase),

@@ -1,0 +1,12 @@
+import type { CaseId, Plan } from '../model/plan.js'
+import type { Trial } from '../trial/trial.js'
+
+/** A verdict policy that runs and logs each scheduled case itself, instead of reporting every mismatch. */
+export interface CaseJudge {
+  /** The number of findings that `finish` would report now. */
+  readonly findingCount: number
+  /** Throws TargetLost and Interrupted. */
+  run(id: CaseId, plan: Plan): Promise<Trial>
+  /** Reduces and reports the findings. */
+  finish(): Promise<void>
+}

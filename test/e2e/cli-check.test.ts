@@ -1,0 +1,168 @@
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { expectMistake, goldeneye, newPlace, type Place } from './cli.js'
+import { unrulyServer } from './unruly-server.js'
+
+const SCRIPT = `CREATE TABLE t (d DOUBLE, v VARCHAR);
+INSERT INTO t VALUES ('nan', 'a'), ('inf', ''), (1.5, 'b');
+SELECT d, v FROM t;
+SELECT 'last statement';
+`
+const SMALL = ['--update', '--workload', 'types', '--cases', '1', '--runs', '2']
+const OLD = 'nan-as-null+empty-text-as-null'
+
+const lab = (mutants: string) => ['--subject', `lab:nodes=1,mutant=${mutants}`]
+const read = (place: Place, file: string) => readFileSync(join(place.folder, file), 'utf8')
+
+function newProject(script = SCRIPT): Place {
+  const place = newPlace()
+  mkdirSync(join(place.folder, 'corpus'))
+  writeFileSync(join(place.folder, 'corpus/a.sql'), script)
+  return place
+}
+
+function readSuite(place: Place) {
+  const names = readdirSync(join(place.folder, 'corpus/expected'), {
+    recursive: true,
+    encoding: 'utf8',
+  })
+  return Object.fromEntries(
+    names
+      .filter((name) => name.includes('.'))
+      .map((name) => [name, read(place, `corpus/expected/${name}`)]),
+  )
+}
+
+async function expectExit(place: Place, args: string[], code: number, env = {}) {
+  const ended = await goldeneye(place, args, env)
+  expect(ended.code, ended.stdout + ended.stderr).toBe(code)
+  return ended.stdout + ended.stderr
+}
+
+test('check passes with old bugs and fixes, and fails for a new bug in the same column', async () => {
+  const place = newProject()
+  await expectExit(place, ['check', ...lab(OLD), ...SMALL], 0)
+  const recorded = readSuite(place)
+  expect(await expectExit(place, ['check', ...lab(OLD), '--strict'], 0)).toMatch(
+    /^no regressions; 2 cases, .* failed as expected/,
+  )
+
+  const worse = lab(`${OLD}+plus-inf`)
+  const red = await expectExit(place, ['check', ...worse, '--reduce-budget', '10m'], 1, {
+    GITHUB_ACTIONS: 'true',
+  })
+  expect(red).toMatch(/^::error file=.*Wrong DOUBLE value: expected .*\+Inf/m)
+  expect(read(place, 'reports/latest/junit.xml')).toMatch(
+    /name="corpus\/corpus-a-sql-\w+">\s*<failure/,
+  )
+  const { findings } = JSON.parse(read(place, 'reports/latest/report.json'))
+  expect(findings[0].reduced.minimal).toBe(true)
+  // The reduced case shows the new bug and neither of the old ones.
+  await expectExit(place, ['replay', findings[0].id, ...lab(OLD)], 0)
+  await expectExit(
+    place,
+    ['known', 'add', findings[0].id, '--issue', 'https://example.com/1', '--reason', 'accepted'],
+    0,
+  )
+  expect(await expectExit(place, ['check', ...worse, '--reduce-budget', '0'], 1)).toContain(
+    'added or edited after the suite was recorded',
+  )
+
+  expect(await expectExit(place, ['check', ...lab('nan-as-null')], 0)).toMatch(
+    /^fixed: .*Wrong VARCHAR value/m,
+  )
+  await expectExit(place, ['check', ...lab('nan-as-null'), '--strict'], 1)
+  await expectExit(place, ['check', ...lab(OLD), '--update', '--corpus', 'corpus/a.sql'], 0)
+  expect(readSuite(place)).toEqual({ ...recorded, 'goldeneye-suite.json': expect.any(String) })
+})
+
+test('shards add up, a gate can run check, and a damaged suite is a usage error', async () => {
+  const place = newProject()
+  const check = ['check', '--subject', 'duckdb']
+  await expectExit(place, [...check, ...SMALL], 0)
+  await expectExit(place, [...check, '--shard', '1/2', '--out', 'shards'], 0)
+  await expectExit(place, ['report', 'merge', 'shards'], 3)
+  await expectExit(place, [...check, '--shard', '2/2', '--out', 'shards'], 0)
+  expect(await expectExit(place, ['report', 'merge', 'shards'], 0)).toMatch(
+    /^no regressions; 2 cases/,
+  )
+  await expectExit(place, [...check, '--shard', '3/3'], 3)
+  writeFileSync(
+    join(place.folder, 'goldeneye.config.json'),
+    '{"gates": {"regressions": ["check"]}}',
+  )
+  expect(await expectExit(place, ['gate', '--subject', 'duckdb'], 0)).toMatch(
+    /regressions +no regressions; 2 cases/,
+  )
+  expect(read(place, 'reports/gate.json')).not.toContain('--seed')
+  expect(await expectExit(place, ['corpus', 'list'], 0)).not.toContain('expected/')
+
+  expect(await expectExit(place, [...check, '--cases', '3'], 2)).toContain('--regenerate')
+  const stored = Object.keys(readSuite(place)).find((name) => name.endsWith('.case.sql'))
+  appendFileSync(join(place.folder, `corpus/expected/${stored}`), 'SELECT 1;\n')
+  expect(await expectExit(place, check, 2)).toContain('has changed since it was recorded')
+})
+
+test.each([
+  [[], 'there is no recorded suite', '--update'],
+  [['--update', '--expected', 'corpus'], 'is not a recorded suite', '--expected'],
+  [['--update', '--reference', 'none'], 'needs a reference', 'remove'],
+])('check %j is a usage error', async (flags, says, next) => {
+  const place = newProject()
+  expectMistake(place, await goldeneye(place, ['check', ...flags]), { says, next })
+})
+
+test('a new address changes nothing, and a new crash fails the job', async () => {
+  const place = newProject()
+  const subject = async (does: 'hangs up' | 'ends', at: RegExp) => [
+    '--subject',
+    (await unrulyServer({ does, at })).url,
+  ]
+  await expectExit(place, ['check', ...(await subject('ends', /never sent/)), ...SMALL], 0)
+  expect(JSON.stringify(readSuite(place))).not.toContain('127.0.0.1')
+  await expectExit(place, ['check', ...(await subject('ends', /never sent/)), '--strict'], 0)
+  for (const does of ['hangs up', 'ends'] as const) {
+    const flags = [
+      ...(await subject(does, /last statement/)),
+      '--wait',
+      '1s',
+      '--reduce-budget',
+      '0',
+    ]
+    expect(await expectExit(place, ['check', ...flags], 1)).toContain('Lost connection')
+  }
+})
+
+test('an update lists unstable checks, and they do not fail the job', async () => {
+  const place = newProject(
+    Array.from({ length: 37 }, (_, at) => `SELECT ${at + 100} AS n;\n`).join(''),
+  )
+  const subject = lab('value-wrong-at-times')
+  expect(await expectExit(place, ['check', ...subject, ...SMALL, '--runs', '6'], 0)).toMatch(
+    /^unstable: .* value:1/m,
+  )
+  await expectExit(place, ['check', ...subject], 0)
+})
+
+test('run --baseline fails only for a check that passes on the baseline', async () => {
+  const place = newPlace()
+  const run = [
+    'run',
+    'typed-mutations',
+    '--seed',
+    '1',
+    '--cases',
+    '2',
+    '--reduce-budget',
+    '0',
+    '--baseline',
+    'lab:nodes=1,mutant=every-oid-text',
+  ]
+  expect(await expectExit(place, [...run, ...lab('every-oid-text')], 0)).toContain(
+    'also in the baseline',
+  )
+  await expectExit(place, [...run, '--subject', 'lab:nodes=1'], 0)
+  const red = await expectExit(place, [...run, ...lab('every-oid-text+tag-count-off')], 1)
+  expect(/^✗.*/m.exec(red)?.[0]).toContain('Wrong row count in the command tag')
+})

@@ -1,0 +1,154 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { isolation } from '../../../oracles/isolation/isolation.js'
+import { checkTrial } from '../../../src/expectations/checks/check-trial.js'
+import { compareResults } from '../../../src/expectations/compare.js'
+import { recordExpectations } from '../../../src/expectations/expectation.js'
+import type { CheckedRun } from '../../../src/expectations/run-checks.js'
+import { createMatcher } from '../../../src/expectations/triage/reduce-regression.js'
+import type { FailedCheck } from '../../../src/expectations/triage/regression-groups.js'
+import { listSymptoms } from '../../../src/expectations/triage/symptom.js'
+import type { Outcome } from '../../../src/model/outcome.js'
+import { type MismatchKind, verdictOf } from '../../../src/model/verdict.js'
+import { generic } from '../../../src/targets/profile/generic.js'
+import { DONE, evidenceOf, failed, integers, stateOf } from '../oracles/evidence.js'
+import { checkEvidence, checkStatement, table } from './results.js'
+
+function listChanges(before: readonly CheckedRun[], now: CheckedRun) {
+  const expectations = recordExpectations(before.map(({ results }) => results))
+  return compareResults(expectations, now.results).map(({ kind, name }) => `${kind} ${name}`)
+}
+
+const pairs = (a: number, b: number, c: number, d: number) =>
+  table([
+    [a, b],
+    [c, d],
+  ])
+const RIGHT = pairs(1, 10, 2, 20)
+const ONE_WRONG = pairs(1, 11, 2, 20)
+const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' }
+const HUNG: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'no answer' }
+const retype = (rows: typeof RIGHT) => ({
+  ...rows,
+  columns: table([], ['INTEGER', 'BIGINT']).columns,
+})
+
+test.each<[string, Outcome, Outcome, string[]]>([
+  ['the same wrong cell', ONE_WRONG, ONE_WRONG, []],
+  ['the same rows in a different order', ONE_WRONG, pairs(2, 20, 1, 11), []],
+  ['a neighbor in the row', ONE_WRONG, pairs(0, 11, 2, 20), ['regression value:1']],
+  ['a neighbor in the column', ONE_WRONG, pairs(1, 11, 2, 21), ['regression value:2']],
+  ['a fix and a regression in one column', ONE_WRONG, pairs(1, 10, 2, 21), ['regression value:2']],
+  ['a value under a wrong type', retype(RIGHT), retype(ONE_WRONG), ['regression value:2']],
+  ['a tag beside a wrong value', ONE_WRONG, { ...ONE_WRONG, tag: 'UPDATE' }, ['regression tag']],
+  ['a tag that is no longer sent', RIGHT, { ...RIGHT, tag: undefined }, ['regression tag']],
+  ['swapped cells', RIGHT, pairs(1, 20, 2, 10), ['regression rows']],
+  ['a fix', ONE_WRONG, RIGHT, ['fixed value:2']],
+  ['a different wrong value', ONE_WRONG, pairs(1, 12, 2, 20), ['changed value:2']],
+  [
+    'a fix that exposes an old bug',
+    failed('XX000'),
+    ONE_WRONG,
+    ['fixed succeeds', 'changed value:2'],
+  ],
+  ['different ids in an error', failed('XX000', 'id 7 is bad'), failed('XX000', 'id 9 is bad'), []],
+])('%s', (_, before, now, changes) => {
+  expect(listChanges([checkStatement(RIGHT, before)], checkStatement(RIGHT, now))).toEqual(changes)
+})
+
+test.each<[string, Outcome, Outcome, string]>([
+  ['a clean rejection of what worked', RIGHT, failed('0A000', 'not supported'), 'succeeds'],
+  ['a crash instead of an error', failed('XX000'), LOST, 'no-crash'],
+  ['a hang instead of a crash', LOST, HUNG, 'no-hang'],
+])('%s is a regression', (_, before, now, name) => {
+  expect(listChanges([checkStatement(RIGHT, before)], checkStatement(RIGHT, now))).toContain(
+    `regression ${name}`,
+  )
+})
+
+test('a wrong value does not excuse a wrong order', () => {
+  const sorted = (actual: Outcome) =>
+    checkStatement(RIGHT, actual, 'SELECT c0, c1 FROM t ORDER BY c0, c1')
+  expect(listChanges([sorted(ONE_WRONG)], sorted(pairs(2, 20, 1, 11)))).toEqual([
+    'regression order:except-2',
+  ])
+})
+
+test('an unstable cell may pass or fail, and its neighbors must still pass', () => {
+  const runs = [RIGHT, ONE_WRONG].map((actual) => checkStatement(RIGHT, actual))
+  expect(runs.map((run) => listChanges(runs, run))).toEqual([[], []])
+  expect(listChanges(runs, checkStatement(RIGHT, pairs(1, 10, 2, 21)))).toEqual([
+    'regression value:2',
+  ])
+})
+
+test('one wrong object of the final state does not excuse another', () => {
+  const side = (t: string, u: string) => ({
+    answers: [{ outcomes: [DONE] }],
+    state: [stateOf('n', { 'rows:t': t, 'rows:u': u })],
+  })
+  const run = (t: string, u: string) => checkEvidence(evidenceOf(side('a', 'b'), side(t, u)))
+  expect(listChanges([run('x', 'b')], run('x', 'y'))).toEqual(['regression object:rows:u'])
+})
+
+test('concurrent cases are compared by oracle and anomaly type', () => {
+  const run = (stepIndex: number, ...kinds: MismatchKind[]) => {
+    const { evidence } = checkStatement(RIGHT, ONE_WRONG).trial
+    const concurrent = { plan: evidence.plan, clients: [], positions: [], leftOut: [] }
+    const texts = {
+      summary: `at ${stepIndex}`,
+      reference: '',
+      subject: `${stepIndex}`,
+      ignored: [],
+    }
+    const verdict = verdictOf(
+      kinds.map((mismatch) => ({ kind: 'mismatch', mismatch, stepIndex, ...texts })),
+    )
+    const trial = {
+      evidence: { ...evidence, concurrent },
+      verdicts: [{ oracle: isolation, verdict }],
+    }
+    return { trial, results: checkTrial(trial, generic) }
+  }
+  const before = [run(1, 'stale-read')]
+  expect(listChanges(before, run(7, 'stale-read'))).toEqual([])
+  expect(listChanges(before, run(7, 'stale-read', 'invariant'))).toEqual([
+    'regression invariant/invariant',
+  ])
+  expect(listChanges(before, run(7, 'lost-commit'))).toContain('regression lost-commit/lost-commit')
+})
+
+test('a result regresses exactly if a cell that was right is now wrong', () => {
+  const cells = fc.subarray([0, 1, 2, 3, 4, 5, 6, 7])
+  const order = fc.shuffledSubarray([0, 2, 4, 6], { minLength: 4 })
+  const build = (wrong: number[], rows: number[]) =>
+    table(
+      rows.map((row) => [row, row + 1].map((cell) => (wrong.includes(cell) ? cell + 100 : cell))),
+    )
+  fc.assert(
+    fc.property(cells, cells, order, order, (before, now, one, other) => {
+      const changes = listChanges(
+        [checkStatement(build([], one), build(before, other))],
+        checkStatement(build([], other), build(now, one)),
+      )
+      expect(changes.some((change) => change.startsWith('regression'))).toBe(
+        now.some((cell) => !before.includes(cell)),
+      )
+    }),
+  )
+})
+
+test('reduction rejects a candidate that only shows an old bug', () => {
+  const { results, trial } = checkStatement(integers('5'), integers(null), 'SELECT f(5)')
+  const original = {
+    check: results.get('step 1 value:1') as FailedCheck,
+    plan: trial.evidence.plan,
+  }
+  const sameValues = checkStatement(integers('5'), integers(null), 'SELECT 5')
+  const find = createMatcher(original, new Set())
+  expect(find(sameValues)?.name).toBe('value:1')
+  expect(find(checkStatement(integers('0'), integers(null), 'SELECT 0'))).toBeUndefined()
+  const findExact = createMatcher(original, new Set(listSymptoms(original.check, original.plan)))
+  expect(findExact(sameValues)).toBeUndefined()
+  expect(findExact({ results, trial })?.name).toBe('value:1')
+})
