@@ -8,7 +8,7 @@ inputs:
     description: The last release as a target, or the reports of an earlier run. What they show, too, does not fail the job
     default: ""
   command:
-    description: The command and its flags. Quotes keep words together, and nothing is expanded
+    description: The command and its flags. Use check to fail only on regressions. Quotes keep words together, and nothing is expanded
     default: run --seed 1 --cases 26
   artifact:
     description: The name under which the reports are kept. Each job of a matrix needs its own

@@ -1,0 +1,18 @@
+# The regression gate, for a project that has goldeneye in its package.json and a committed corpus/expected/.
+# Put this file into .github/workflows/.
+name: regressions
+on: [push, pull_request]
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm ci
+      # Your server, built from this commit and listening on port 5432.
+      - run: ./start-server.sh
+      - run: npx goldeneye check --subject postgres://me@127.0.0.1:5432/db --wait 60s
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: goldeneye
+          path: reports/2*
