@@ -61,7 +61,7 @@ async function faultyServer(
   mutant: MutantStack,
   isStandby: () => boolean,
 ): Promise<FaultyServer> {
-  const connect = () => connected(upstream)
+  const connect = (isCancel = false) => connected(upstream, isCancel)
   const connections = new FaultyConnections(mutant, { connect, isStandby })
   const server = createServer((client) => connections.accept(client))
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -74,9 +74,13 @@ async function faultyServer(
   }
 }
 
-async function connected(settings: ConnectionSettings): Promise<Socket> {
+async function connected(settings: ConnectionSettings, isCancel: boolean): Promise<Socket> {
   const { connectTimeoutMs = CONNECT_TIMEOUT_MS } = settings
   // A cancel has to get through even when the time of the run is over.
   const reached = { ...settings, over: undefined }
-  return (await openTransport(reached, encryptionOf(settings), connectTimeoutMs)).socket
+  // Cancel requests are unencrypted (connection/cancel.ts).
+  const isPlain = isCancel && settings.sslNegotiation !== 'direct'
+  return (
+    await openTransport(reached, isPlain ? 'plain' : encryptionOf(settings), connectTimeoutMs)
+  ).socket
 }
