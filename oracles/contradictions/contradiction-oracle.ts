@@ -164,7 +164,7 @@ function crashIn(answers: readonly Outcome[]): (Contradiction & { isCrash: true 
   const last = answers.at(-1)
   const hasEnded = last?.kind === 'unknown' && last.reason === 'crash'
   // A process that had ended before has not got this question.
-  if (!hasEnded || last.detail.startsWith('earlier,')) return undefined
+  if (!hasEnded || last.isSent === false) return undefined
   const summary = 'a question about this query ends the process'
   return { code: 'process-died', summary, details: describeOutcome(last), isCrash: true }
 }

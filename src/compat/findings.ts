@@ -1,5 +1,7 @@
 /** Reads the fields of a `finding-closed` event that the event log stores as sentences. These sentences must never change. */
-import { LOST_SINCE } from '../model/diagnoses.js'
+
+/** `observed` contains this if the server never responded again after the statement. */
+export const LOST_SINCE = '; since then '
 
 /** Whether `observed` says that the server never responded again. */
 export function isServerLost(observed = ''): boolean {
@@ -11,12 +13,13 @@ export function parseReferenceSettings(voter: string): string | undefined {
   return /^the reference with (.*)$/s.exec(voter)?.[1]
 }
 
-const TABLE_PRESENCE: ReadonlyMap<string, 'missing' | 'unexpected'> = new Map([
-  ['the table is missing', 'missing'],
-  ['the table should not exist', 'unexpected'],
-])
+/** The values of `write.summary` for a table that exists on one side only. */
+export const TABLE_PRESENCE = {
+  missing: 'the table is missing',
+  unexpected: 'the table should not exist',
+} as const
 
-/** Reads `write.summary`; undefined if the table exists on both sides. */
-export function parseTablePresence(summary: string): 'missing' | 'unexpected' | undefined {
-  return TABLE_PRESENCE.get(summary)
+/** Undefined if the table exists on both sides. */
+export function parseTablePresence(summary: string): keyof typeof TABLE_PRESENCE | undefined {
+  return (['missing', 'unexpected'] as const).find((code) => TABLE_PRESENCE[code] === summary)
 }

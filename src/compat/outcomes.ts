@@ -40,12 +40,14 @@ export type ViolationCode =
   | 'unknown-message'
   | 'wrong-length'
   | 'copy-not-started'
+  | 'wrong-row-count'
   | 'other'
 
 const VIOLATIONS: readonly (readonly [ViolationCode, RegExp])[] = [
   ['unexpected-message', /has no place here$/],
   ['unknown-message', /^no message has/],
   ['wrong-length', /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length/],
+  ['wrong-row-count', /counts \w+ rows|suspends a page/],
   ['copy-not-started', /COPY TO STDOUT that has not begun/],
 ]
 

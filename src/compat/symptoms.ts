@@ -26,6 +26,7 @@ export const SYMPTOMS = {
   truncated: 'end lost',
   lostNullElements: 'NULL elements lost',
   emptyAsNull: 'empty became NULL',
+  idleInTransaction: 'T (open) became I (idle)',
 } as const
 
 export interface ExpectedAndActual {

@@ -1,4 +1,5 @@
 import { ANY_STATEMENT } from '../cases/known-match-line.js'
+import { constantFault } from '../compat/symptoms.js'
 import { isOutage } from '../judge/outage.js'
 import { gravityOf } from '../model/gravity.js'
 import type { Evidence } from '../model/history.js'
@@ -10,7 +11,6 @@ import { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { answersId } from './identity/answers-id.js'
 import {
-  constantFault,
   type DifferenceKey,
   differenceKeyOf,
   isOfReporting,

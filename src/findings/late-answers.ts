@@ -47,6 +47,7 @@ export async function lateAnswers(
   return {
     kind: 'mismatch',
     mismatch: 'protocol',
+    code: 'late-responses',
     stepIndex,
     summary: 'from here on each answer is that of the statement before: the endpoint answers late',
     reference: `SELECT '${MARKERS[1]}' gives ${MARKERS[1]}`,

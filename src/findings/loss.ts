@@ -1,7 +1,7 @@
+import { LOST_SINCE } from '../compat/findings.js'
 import type { LostConnection } from '../execute/execute.js'
 import { compareOutcomes } from '../judge/compare-outcomes.js'
 import { type Difference, describeOutcome } from '../judge/describe.js'
-import { LOST_SINCE } from '../model/diagnoses.js'
 import { TargetLost } from '../model/errors.js'
 import type { Evidence, History, StepRecord } from '../model/history.js'
 import type { Outcome } from '../model/outcome.js'
@@ -33,7 +33,13 @@ export function lossMismatch(
 
 function notAnswered(outcome: Outcome | undefined): Difference {
   const summary = 'the statement was not answered'
-  return { mismatch: 'hang', summary, reference: '', subject: describeOutcome(outcome) }
+  return {
+    mismatch: 'hang',
+    code: 'no-response',
+    summary,
+    reference: '',
+    subject: describeOutcome(outcome),
+  }
 }
 
 export function lostStatement({ plan, records }: LostConnection): string {

@@ -1,3 +1,7 @@
+import { decodeViolation, parseError } from '../compat/outcomes.js'
+import { parseWrongOutcome, SYMPTOMS } from '../compat/symptoms.js'
+import { printNoEffect } from '../model/diagnoses.js'
+import type { ErrorClass } from '../model/error-class.js'
 import { isOfRows } from '../model/gravity.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'
 import { statementKind } from '../sql/statement-kind.js'
@@ -5,7 +9,7 @@ import type { DifferenceKey } from './identity/difference-key.js'
 
 /** Whether the mismatch is an error that depends on stored rows or definitions. */
 export function isOfStored({ kind, shows }: DifferenceKey): boolean {
-  return kind === 'outcome' && /error (?:binder|catalog|conversion) /.test(shows)
+  return kind === 'outcome' && hasErrorClass(shows, ['binder', 'catalog', 'conversion'])
 }
 
 /** Whether wrong rows in a table can cause the mismatch. Constraints and casts fail or succeed depending on the rows. */
@@ -13,20 +17,30 @@ export function mayFollowWrite({ kind, shows, oracle, change = '' }: DifferenceK
   if (oracle === OUTAGE_ORACLE) return false
   return (
     isOfRows(kind) ||
-    /error constraint|counts n rows|suspends a page/.test(shows) ||
+    hasErrorClass(shows, ['constraint']) ||
+    decodeViolation(shows).code === 'wrong-row-count' ||
     /Failed to commit: .*constraint/.test(change) ||
-    (kind === 'outcome' && shows.includes('error conversion '))
+    (kind === 'outcome' && hasErrorClass(shows, ['conversion']))
   )
 }
 
 /** Whether the subject acknowledged a write that conflicts with another transaction. */
 export function isMissedConflict({ shows, change = '' }: DifferenceKey): boolean {
-  const isAccepted = /^(?:done|rows) where error (?:constraint|transaction) /.test(shows)
+  const { actual } = parseWrongOutcome(shows) ?? {}
+  const isAccepted =
+    (actual === 'done' || actual === 'rows') && hasErrorClass(shows, ['constraint', 'transaction'])
   return isAccepted && /duplicate key|conflict/i.test(change)
 }
 
 /** Returns the diagnosis that a mismatch suggests. A known difference with that `cause=` covers the mismatch. */
 export function suggestDiagnosis({ shows, skeleton }: DifferenceKey): string | undefined {
-  const isNotBegun = shows === 'T (open) became I (idle)' && statementKind(skeleton) === 'BEGIN'
-  return isNotBegun ? 'an earlier BEGIN has no effect' : undefined
+  const isNotBegun = shows === SYMPTOMS.idleInTransaction && statementKind(skeleton) === 'BEGIN'
+  return isNotBegun ? printNoEffect('BEGIN') : undefined
+}
+
+/** Whether either side failed with one of these error classes. */
+function hasErrorClass(shows: string, classes: readonly ErrorClass[]): boolean {
+  const { expected, actual } = parseWrongOutcome(shows) ?? {}
+  const seen = [expected, actual].map((outcome) => parseError(outcome)?.errorClass)
+  return classes.some((one) => seen.includes(one))
 }

@@ -14,9 +14,9 @@ interface Request extends Pick<StepRecord, 'session' | 'invokedNs' | 'completedN
 }
 
 const ENDS = 'the server ends under concurrent clients'
-export const CLOSES_ALL = 'the server closes every connection under concurrent clients'
+const CLOSES_ALL = 'the server closes every connection under concurrent clients'
 const FREEZES = 'the server stops answering anybody under concurrent clients'
-export const INVALIDATES = 'an internal error invalidates the database under concurrent clients'
+const INVALIDATES = 'an internal error invalidates the database under concurrent clients'
 
 const STATEMENTS_SHOWN_MAX = 8
 const STATEMENT_LENGTH_MAX = 200

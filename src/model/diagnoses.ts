@@ -63,15 +63,3 @@ export function causeOf(diagnosis = ''): string | undefined {
 export function staleCause(diagnosis: string | undefined): string | undefined {
   return Object.values(STALE).find((one) => one === diagnosis)
 }
-
-/** Values of `fault` in a sighting that have words of their own. */
-export const RAW_BYTES = 'raw bytes as text'
-export const UNQUOTED = 'elements without quotes'
-export const FINITE = 'infinity became a moment'
-/** A nested value comes as JSON, or as DuckDB prints it. */
-export const AS_NESTED_TEXT = 'JSON'
-export const GOES_ON = 'answers after an error'
-export const NOT_READY = 'no ReadyForQuery'
-
-/** `observed` of a finding contains this if the endpoint never answered again after the statement. */
-export const LOST_SINCE = '; since then '

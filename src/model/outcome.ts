@@ -60,6 +60,7 @@ export interface Failure {
 /** The endpoint violated the protocol: a wrong length, text that is not UTF-8, more columns than it described, ... */
 export interface Violation {
   readonly kind: 'violation'
+  /** Part of finding ids, so its wording is frozen. compat/outcomes.ts decodes it. */
   readonly what: string
   /** The first bytes of the message (256 at most), in lower-case hexadecimal. */
   readonly hex: string

@@ -1,3 +1,4 @@
+import { parseReplacement, parseValueSymptom } from '../compat/symptoms.js'
 import { gravityIn } from '../model/gravity.js'
 import { type Way, wayText } from '../model/value-format.js'
 import { isOfOneValue, type StatementForm } from '../sql/one-value.js'
@@ -138,7 +139,8 @@ export function kindOfText(sql = ''): string | undefined {
 
 /** How a finding shows. A query for one value gets its type in front, unless the text names a change: `DATE: unknown timeout where rows was right`. */
 export function waysOf(seen: StatementForm & Way): string {
-  const isNamed = /: | became /.test(seen.shows) || !isOfOneValue(seen)
+  const isNamed =
+    parseValueSymptom(seen.shows) || parseReplacement(seen.shows) || !isOfOneValue(seen)
   return `${isNamed ? '' : `${seen.types.join()}: `}${wayText(seen)}`
 }
 

@@ -180,8 +180,6 @@ export function withUnreadAsRows(shows: string): string {
     : shows
 }
 
-export { constantFault }
-
 /** What a difference looks like in statements of the same form, whichever oracle has noticed it. Each is looked into once. */
 export function formOf({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
   return JSON.stringify([kind, skeleton, shows, limit, format])

@@ -119,18 +119,12 @@ function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | u
 function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
   for (const [ours, said] of answersAt(evidence, mismatch)) {
     if (said?.kind === 'unknown' && said.isOpened === false)
-      return { fault: NO_SESSION + plain(messageText(said.detail)).how }
+      return { fault: `no session: ${plain(messageText(said.detail)).how}` }
     if (said?.kind === 'error' && ours?.kind !== 'error')
       return { fault: `closes after: ${plain(messageText(said.message)).how}` }
   }
   return {}
 }
-
-export const ENDS_AFTER_ANSWER = 'the connection is lost after the answer'
-export const NO_SESSION = 'no session: '
-
-/** What `acknowledged-writes` says of a RETURNING that is answered with a tag alone. */
-export const NO_RESULT = 'no result set'
 
 const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 
@@ -263,7 +257,7 @@ function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): 
 }
 
 /** These show in the text of a list, whatever its elements are. */
-export const OF_ELEMENTS: readonly string[] = [SYMPTOMS.lostNullElements, SYMPTOMS.emptyAsNull]
+const OF_ELEMENTS: readonly string[] = [SYMPTOMS.lostNullElements, SYMPTOMS.emptyAsNull]
 
 /** For a list of JSON or VARIANT, which is compared as a whole. */
 function mannerOfElements({ reference, subject }: DifferingCell): string | undefined {

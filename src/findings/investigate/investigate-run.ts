@@ -1,4 +1,4 @@
-import { INVALIDATES, isOutage } from '../../judge/outage.js'
+import { isOutage } from '../../judge/outage.js'
 import type { Concurrent } from '../../model/history.js'
 import type { CaseId, Plan } from '../../model/plan.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
@@ -33,7 +33,7 @@ export async function concludeRun(
   const story = storyOf(found, concurrent)
   if (runs.of === 1) return findingOf(story, { sides, from, plan, observed: NOT_REPEATED })
   // An outage that does not recur may have been a restart by an operator. An internal error is always the server's fault.
-  const isOpen = isOutage(mismatch) && !mismatch.summary.startsWith(INVALIDATES)
+  const isOpen = isOutage(mismatch) && mismatch.code !== 'outage-invalidated'
   const counted = isOpen && runs.seen === 1 ? { ...runs, seen: 0, of: runs.of - 1 } : runs
   return findingOf(story, { sides, from, plan, runs: counted })
 }

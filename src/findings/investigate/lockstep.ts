@@ -24,7 +24,11 @@ export type Replay = Pick<WaitingDifference, 'trial' | 'difference'>
 
 /** Replays one client after the other. What shows then is the fault of a statement, which a client meets without the others. */
 export async function oneAfterAnother(
-  { trial: { evidence }, oracle, mismatch: { stepIndex, summary, mismatch: kind } }: FoundMismatch,
+  {
+    trial: { evidence },
+    oracle,
+    mismatch: { stepIndex, code, summary, mismatch: kind },
+  }: FoundMismatch,
   place: LookPlace,
 ): Promise<Replay | undefined> {
   const { plan, concurrent } = evidence
@@ -38,7 +42,8 @@ export async function oneAfterAnother(
   // A wrong tag is in every replay, and is not why a commit was lost. Binary in place of text is why a value is misread.
   const shown = all.filter((one) => {
     const { key } = one
-    if (isOutage({ summary })) return key.kind === kind && !isOfReporting(key) && !isSurvived(one)
+    if (isOutage({ code, summary }))
+      return key.kind === kind && !isOfReporting(key) && !isSurvived(one)
     return key.kind === kind || !isOfReporting(key) || (kind === 'value' && key.fault === 'binary')
   })
   const isWrong = ({ records }: History) => {

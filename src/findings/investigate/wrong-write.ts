@@ -1,3 +1,4 @@
+import { TABLE_PRESENCE } from '../../compat/findings.js'
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
 import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
@@ -191,6 +192,6 @@ function asStored(rows: string): string {
 
 function absence(right: Outcome | undefined, said: Outcome | undefined): string | undefined {
   const isMissing = (one?: Outcome) => one?.kind === 'error' && one.errorClass === 'catalog'
-  if (isMissing(right)) return said?.kind === 'rows' ? 'the table should not exist' : undefined
-  return isMissing(said) ? 'the table is missing' : undefined
+  if (isMissing(right)) return said?.kind === 'rows' ? TABLE_PRESENCE.unexpected : undefined
+  return isMissing(said) ? TABLE_PRESENCE.missing : undefined
 }

@@ -63,8 +63,6 @@ export function valueDifferenceOf(reference: Cell, subject: Cell, type: DuckType
   return { ...innermost(type), how }
 }
 
-export { isUnreadable } from '../../compat/symptoms.js'
-
 interface NestedType {
   readonly type: DuckType
   readonly inside: readonly string[]

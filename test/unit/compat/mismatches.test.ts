@@ -179,6 +179,7 @@ test('the stored strings do not change', () => {
     truncated: end lost
     lostNullElements: NULL elements lost
     emptyAsNull: empty became NULL
+    idleInTransaction: T (open) became I (idle)
     node: a node gives stale reads
     repeated: a prepared statement repeats its first answer
     overwritten: sessions overwrite each other's prepared statements

@@ -1,13 +1,8 @@
 import { expect, test } from 'vitest'
+import { LOST_SINCE } from '../../../src/compat/findings.js'
+import { FAULTS } from '../../../src/compat/symptoms.js'
 import { OWN_SESSION } from '../../../src/model/after-answer.js'
-import {
-  DIAGNOSES,
-  FINITE,
-  GOES_ON,
-  LOST_SINCE,
-  RAW_BYTES,
-  UNQUOTED,
-} from '../../../src/model/diagnoses.js'
+import { DIAGNOSES } from '../../../src/model/diagnoses.js'
 import { lateAnswer } from '../../../src/model/outcome.js'
 import { type Headlined, headlineOf } from '../../../src/report/headline/headline.js'
 
@@ -411,9 +406,9 @@ test('a wrong tag does not list differences of other kinds as statements', () =>
 })
 
 test.each([
-  ['value', RAW_BYTES, 'values of type UUID are sent as raw bytes'],
-  ['value', UNQUOTED, 'an element of an array is sent without the quotes'],
-  ['protocol', GOES_ON, 'the endpoint goes on answering after an error'],
+  ['value', FAULTS.rawBytes, 'values of type UUID are sent as raw bytes'],
+  ['value', FAULTS.unquotedElements, 'an element of an array is sent without the quotes'],
+  ['protocol', FAULTS.continuesAfterError, 'the endpoint goes on answering after an error'],
 ])('a %s mismatch with the fault "%s" says so', (mismatch, fault, words) => {
   const sighting = { skeleton: '', types: ['UUID'], shows: 'UUID: another text', fault }
   expect(headline({ mismatch, subject: 'bytes 31' }, {}, { sighting })).toContain(words)
@@ -583,7 +578,7 @@ const ofValue = (type: string, more: object) => ({
 test('infinity that becomes a year which cannot be read is a wrong value, in all its types', () => {
   const summary = '(infinity) became (not TIMESTAMP_MS: 292278994-08-17 07:12:55.807)'
   const shown = 'TIMESTAMP_MS: infinity became no value'
-  const sighting = ofValue('TIMESTAMP_MS', { shows: shown, fault: FINITE })
+  const sighting = ofValue('TIMESTAMP_MS', { shows: shown, fault: FAULTS.finiteInfinity })
   const shows = ['DATE: infinity became a moment', 'TIME: a value became no value']
   expect(headline({ mismatch: 'value', summary }, {}, { sighting, shows })).toBe(
     'a wrong value of type TIMESTAMP_MS, DATE (infinity became a moment): infinity is sent as 292278994-08-17 07:12:55.807',
@@ -609,7 +604,7 @@ test('a value that is sent as the type by which it is described is not blamed fo
 })
 
 test('raw bytes that were first seen in a list name the plain type, too', () => {
-  const shown = { shows: 'UUID in LIST: a value became no value', fault: RAW_BYTES }
+  const shown = { shows: 'UUID in LIST: a value became no value', fault: FAULTS.rawBytes }
   const shows = ['UUID: results are described as text and come as binary']
   const more = { sighting: ofValue('UUID[]', shown), shows }
   expect(headline({ mismatch: 'value' }, { text: 'SELECT x' }, more)).toBe(
