@@ -28,7 +28,7 @@ interface Waiting {
 
 export interface ConversationOptions {
   /** Opens a connection to the real server, on which the client's start-up message can be sent. */
-  readonly connect: () => Promise<Socket>
+  readonly connect: (isCancel: boolean) => Promise<Socket>
   readonly fault: ReturnType<Fault>
   /** By the key with which a session is cancelled: what notes a cancel request. */
   readonly cancelled: Map<string, () => void>
@@ -129,16 +129,16 @@ export class Conversation implements ProxiedConnection {
       return this.startUp()
     }
     if (code !== CANCEL) this.intercept = await this.options.fault()
-    this.server = await this.connected()
+    this.server = await this.connected(code === CANCEL)
     this.server.write(bytesOf(packet))
     if (code !== CANCEL) return true
     this.options.cancelled.get(packet.body.toString('hex', 4))?.()
-    this.server.end()
+    // The server closes a cancel connection. Some poolers crash if the client closes it first.
     return false
   }
 
-  private async connected(): Promise<Socket> {
-    const server = await this.options.connect().catch((error: Error) => {
+  private async connected(isCancel: boolean): Promise<Socket> {
+    const server = await this.options.connect(isCancel).catch((error: Error) => {
       this.client.write(bytesOf(noServer(error.message)))
       throw error
     })
