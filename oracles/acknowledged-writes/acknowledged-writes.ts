@@ -18,7 +18,6 @@ import { rightRows, wrongRow } from './contents.js'
 import { wrongOrder, wrongTotal } from './counters.js'
 import { wrongAnswer } from './own-answers.js'
 import { wrongRead } from './reads-meanwhile.js'
-import { hasTransactionsUnderFaults, judgeDurability } from './transactions.js'
 import { wrong } from './wrong.js'
 
 export const acknowledgedWrites = defineOracle({
@@ -27,14 +26,9 @@ export const acknowledgedWrites = defineOracle({
     'Of many writes at once, each acknowledged one is there exactly once, with its own count and its own rows, and a refused one fails alone.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
-  appliesTo: ({ concurrent }) =>
-    concurrent?.clients.some(
-      (events) => hasWrites(events) || hasTransactionsUnderFaults(events),
-    ) === true,
+  appliesTo: ({ concurrent }) => concurrent?.clients.some(hasWrites) === true,
   judge: ({ concurrent }, profile) => {
     const events = concurrent?.clients.flat() ?? []
-    if (!hasWrites(events) && hasTransactionsUnderFaults(events))
-      return judgeDurability(events, rulesOf(concurrent, profile).mayLag)
     const writes = writesIn(events)
     const asked = askedIn(events).filter(({ outcomes }) => outcomes.at(-1)?.kind === 'rows')
     const reads = (what: string) => asked.filter(({ about }) => about === what)

@@ -18,6 +18,7 @@ const BEFORE_NS = 1_000_000_000n
 const SILENCE_NS_MAX = 60_000_000_000n
 
 interface Write {
+  readonly node: string | undefined
   readonly invokedNs: bigint
   readonly completedNs: bigint
   readonly isAcknowledged: boolean
@@ -39,6 +40,8 @@ export const failover = defineOracle({
     if (failed) return nothing(`${named(failed)}: ${inWords(failed.outcome)}`)
     for (const episode of episodesOf(faults)) {
       const [last] = episode.slice(-1) as [FaultEvent]
+      const awake = episode.find((fault) => ignoresPause(fault, last, writes))
+      if (awake) return nothing(`${named(awake)}: the node kept acknowledging writes`)
       const idle = episode.map((fault) => whyIdle(fault, writes))
       const [because] = idle
       if (because !== undefined && !idle.includes(undefined)) return nothing(because)
@@ -70,6 +73,19 @@ function silentAfter(episode: readonly FaultEvent[], writes: readonly Write[]) {
   const isBetween = ({ isAcknowledged, completedNs }: Write) =>
     isAcknowledged && completedNs > last.completedNs && completedNs < undone.invokedNs
   return writes.some(isBetween) ? undefined : faults.findLast(({ node }) => node !== undefined)
+}
+
+/** A signal may take this long to stop every process of a node. */
+const PAUSE_DELAY_NS = 1_000_000_000n
+
+/** An overloaded node can look paused for a moment. Writes that it acknowledges before the repair show that it was not. */
+function ignoresPause(fault: FaultEvent, repair: FaultEvent, writes: readonly Write[]): boolean {
+  const isDuringPause = ({ invokedNs, completedNs }: Write) =>
+    invokedNs > fault.completedNs + PAUSE_DELAY_NS && completedNs < repair.invokedNs
+  return (
+    fault.action === 'pause' &&
+    writes.some((one) => one.node === fault.node && one.isAcknowledged && isDuringPause(one))
+  )
 }
 
 /** Why a fault proves nothing; undefined where clients were at work. */
@@ -129,6 +145,6 @@ function writesIn(events: readonly ClientEvent[]): readonly Write[] {
     const isWrite = decisive.has(session, statement)
     decisive.answered(session, statement, event)
     const isAcknowledged = outcomes.every(isSuccess) && !warningOfLoss(event)
-    return isWrite ? [{ invokedNs, completedNs, isAcknowledged }] : []
+    return isWrite ? [{ node: event.node, invokedNs, completedNs, isAcknowledged }] : []
   })
 }

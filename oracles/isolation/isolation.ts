@@ -8,6 +8,7 @@ import {
 } from '../../src/building-blocks.js'
 import { findReadersOfCancelled, READS_OF_CANCELLED } from './cancelled-commits.js'
 import { Contents } from './contents.js'
+import { findDataLoss } from './durability.js'
 import { mismatchFor } from './words.js'
 import { type Sight, wrongOrder } from './wrong-order.js'
 
@@ -28,8 +29,11 @@ export const isolation = defineOracle({
       return { kind: 'inconclusive', because: 'no transaction was committed', ignored: [] }
     const apart = concurrent?.plan.sessions.filter(({ node }) => node === 'reader') ?? []
     const names = new Set(apart.map(({ name }) => name))
-    const verdict =
-      judgeTransactions(transactions, sightOf(transactions, names, profile)) ?? agree()
+    const sight = sightOf(transactions, names, profile)
+    // A read on a node that may lag proves no loss.
+    const current = transactions.filter((one) => !(sight.mayLag && sight.isApart(one)))
+    const loss = hasNodeFault ? findDataLoss(current) : undefined
+    const verdict = loss ?? judgeTransactions(transactions, sight) ?? agree()
     return excused.size > 0 ? { ...verdict, ignored: [READS_OF_CANCELLED] } : verdict
   },
 })

@@ -5,6 +5,8 @@ import { failure } from './write-progress.js'
 
 /** How long the nodes of a cluster may take to start, to elect a leader and to catch up. */
 const HEALTHY_WITHIN_MS = 180_000
+/** How long an interrupted run waits for a repaired node before it warns about it. */
+const UP_WITHIN_MS = 5_000
 const LOOK_EVERY_MS = 200
 
 const NODE_COLUMNS: Rows['columns'] = [
@@ -74,15 +76,25 @@ export class NodeFaults {
       }
     }
     await Promise.all([...toUndo].map(undo))
+    const nodes = [...toUndo.keys()]
     toUndo.clear()
     const untilMs = performance.now() + HEALTHY_WITHIN_MS
     for (;;) {
       const reason = await control.whyUnhealthy()
       if (reason === undefined) return DONE
-      if (signal?.aborted) return failure(['the run was interrupted', ...failed].join('; '))
+      if (signal?.aborted) {
+        await Promise.all(nodes.map((node) => waitUntilUp(control, node)))
+        return failure(['the run was interrupted', ...failed].join('; '))
+      }
       const late = `the cluster is not healthy after ${HEALTHY_WITHIN_MS / 1000} s: ${reason}`
       if (performance.now() > untilMs) return failure([late, ...failed].join('; '))
       await pause(LOOK_EVERY_MS)
     }
   }
+}
+
+async function waitUntilUp(control: NodeControl, node: string): Promise<void> {
+  const untilMs = performance.now() + UP_WITHIN_MS
+  while ((await control.isUp?.(node)) === false && performance.now() < untilMs)
+    await pause(LOOK_EVERY_MS)
 }

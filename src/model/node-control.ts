@@ -24,6 +24,8 @@ export interface NodeControl {
   act(action: NodeAction, node: string): Promise<void>
   /** Starts to observe a node before `action`. Absent if goldeneye owns the processes and so knows their state. */
   observe?(action: NodeAction, node: string): Promise<FaultObserver>
+  /** Whether the node answers on a new connection. Unlike `whyUnhealthy`, this works after the run was interrupted. */
+  isUp?(node: string): Promise<boolean>
   /** Undefined once all nodes are up and have what was acknowledged when they came back; else the reason. */
   whyUnhealthy(): Promise<string | undefined>
 }

@@ -224,6 +224,9 @@ function whyNothingJudged(evidence: ConclusionFacts) {
     const names = idle.map(({ oracle }) => oracle).join(' and ')
     return { reason: `there was nothing to judge for ${names}`, next }
   }
+  // A claim that says what to do explains more than the oracle that it left without a verdict.
+  const explained = findMissingEvidence(evidence.claims.filter(({ next }) => next !== undefined))
+  if (explained) return explained
   const silent = oracles.find((one) => one.inconclusive > 0 && one.agree + one.mismatch === 0)
   return (
     silent && {

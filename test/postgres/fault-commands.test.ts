@@ -116,7 +116,7 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
       '--guidance',
       'none',
     ]).ended
-    expect(stdout).toMatch(/^inconclusive: .*the node still answers/)
+    expect(stdout).toMatch(/^inconclusive: could not verify .*the node still answers/)
     expect(stdout).toMatch(/kill of n1 failed .* none lost/)
     expect(stderr).not.toContain('to repair it')
     expect(code).toBe(3)
@@ -161,6 +161,15 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
     expect(report).toContain('n1 may still be affected')
     expect(report).toContain('continue: the command failed: typo')
     expect(report).not.toContain('pgrep')
+  })
+
+  test('after Ctrl-C, a repair that works leaves no warning', async () => {
+    const [place, cluster] = [newPlace(), await startCluster()]
+    const running = await startAndPause(place, cluster, cluster.signal('CONT'))
+    running.kill('SIGINT')
+    expect((await running.ended).code).toBe(130)
+    expect(running.printed()).not.toContain('may still be affected')
+    expect(await query(cluster.last, 'SELECT 1')).toBe('1')
   })
 
   test('after kill -9, clean prints the repair, and --resume runs it and drops the old schema', async () => {

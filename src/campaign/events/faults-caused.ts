@@ -73,7 +73,7 @@ function longestSilence(acknowledged: readonly number[], fromMs: number, untilMs
     if (isAround && ms - before >= (longest?.ms ?? 0)) longest = { atMs: before, ms: ms - before }
     before = ms
   }
-  return longest ?? { atMs: before }
+  return longest && untilMs - before <= (longest.ms ?? 0) ? longest : { atMs: before }
 }
 
 function inStretches(own: readonly ClientWrite[], sinceMs: Clock, pauseMs: number) {

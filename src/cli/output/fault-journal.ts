@@ -33,9 +33,14 @@ export class FaultJournal {
   watch(control: NodeControl): NodeControl {
     return wrap(control, {
       act: (action, node) => this.act(control, action, node),
+      isUp: async (node) => {
+        const isUp = (await control.isUp?.(node)) === true
+        if (isUp) this.logRepaired([node])
+        return isUp
+      },
       whyUnhealthy: async () => {
         const reason = await control.whyUnhealthy()
-        if (reason === undefined) this.logRepaired()
+        if (reason === undefined) this.logRepaired(control.nodes)
         return reason
       },
     })
@@ -54,9 +59,9 @@ export class FaultJournal {
       if (fault.node === node && findUndo(fault.action) === action) this.undone.add(fault)
   }
 
-  /** A healthy cluster proves that its nodes run, whoever started them. It does not prove that a firewall rule is gone. */
-  private logRepaired(): void {
-    for (const fault of listUnrepaired(this.states))
+  /** A node that answers is running, whoever started it. That does not prove that a firewall rule is gone. */
+  private logRepaired(nodes: readonly string[]): void {
+    for (const fault of listUnrepaired(this.states).filter(({ node }) => nodes.includes(node)))
       if (this.undone.has(fault) || findUndo(fault.action) === 'start')
         this.log({ ...fault, isRepaired: true })
   }

@@ -3,6 +3,7 @@ import { shellWord } from '../../model/shell-word.js'
 import { runCommand } from '../processes/user-command.js'
 import type { ClusterNodes } from './cluster-nodes.js'
 import { observeFault, type VerifiedAction } from './fault-effect.js'
+import { acceptsClients } from './node-witness.js'
 
 /** The commands of the user's config file that do something to the nodes of a cluster, or ask for them. */
 export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string>>> {
@@ -50,6 +51,8 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
     if (nodes.has(name)) return name
     throw new Error(`"leader" printed ${name}, which is none of ${[...nodes.keys()].join(', ')}`)
   }
+  const findEndpoint = (node: string) =>
+    cluster.all.find(({ address }) => address === nodes.get(node))?.settings
   const findLeader = () =>
     leader === undefined ? leaderBySql() : printedBy(leader).catch(() => undefined)
   return {
@@ -61,7 +64,7 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
       const address = nodes.get(node) ?? ''
       const verify = commands.verify?.[action as VerifiedAction]
       return observeFault(action, {
-        endpoint: cluster.all.find((one) => one.address === address)?.settings,
+        endpoint: findEndpoint(node),
         peers: cluster.all.filter((one) => one.address !== address).map(({ settings }) => settings),
         isLeader: async () => (await findLeader()) === node,
         verifyCommand: verify && commandFor(verify, node, address),
@@ -71,6 +74,10 @@ export function commandControl(commands: NodeCommands, cluster: ClusterNodes): N
       const [command, address] = [commands[action], nodes.get(node)]
       if (command !== undefined && address !== undefined)
         await runCommand(commandFor(command, node, address))
+    },
+    isUp: async (node) => {
+      const endpoint = findEndpoint(node)
+      return endpoint !== undefined && acceptsClients(endpoint)
     },
     whyUnhealthy: async () => {
       try {

@@ -3,7 +3,7 @@ import type { FaultAction, FaultObserver, NodeAction } from '../../model/node-co
 import { quoteString } from '../../sql/identifiers.js'
 import { firstCell } from '../first-cell.js'
 import { runCommand } from '../processes/user-command.js'
-import { NodeWitness, UNRESPONSIVE_MS } from './node-witness.js'
+import { acceptsClients, NodeWitness } from './node-witness.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 
 export type VerifiedAction = FaultAction | 'upgrade'
@@ -18,6 +18,9 @@ const EFFECT_WITHIN_MS: Readonly<Record<VerifiedAction, number>> = {
   drain: 30_000,
   upgrade: 30_000,
 }
+
+/** How long a paused node must stay silent, and a stalled standby must not advance. */
+const STANDSTILL_MS = 2_000
 
 const POLL_MS = 200
 
@@ -92,8 +95,9 @@ async function chooseEffect(
   const witness = await open(endpoint)
   if (!witness || !endpoint) return undefined
   const otherwise = 'the node still answers on a connection that was opened before'
+  if (action === 'pause') return { isSeen: () => witness.isUnresponsive(STANDSTILL_MS), otherwise }
   if (action === 'drain') {
-    const isSeen = async () => (await witness.isUnresponsive()) || rejectsClients(endpoint)
+    const isSeen = async () => (await witness.isUnresponsive()) || !(await acceptsClients(endpoint))
     return { isSeen, otherwise }
   }
   if (action !== 'isolate' && action !== 'stop-replication')
@@ -110,12 +114,6 @@ async function chooseEffect(
       (wasLeader && !(await node.isLeader())),
     otherwise: 'the node still answers in the same role, and replication was not seen to stop',
   }
-}
-
-async function rejectsClients(endpoint: ConnectionSettings): Promise<boolean> {
-  const witness = await NodeWitness.open(endpoint)
-  witness?.close()
-  return witness === undefined
 }
 
 const FLUSHED = 'SELECT pg_current_wal_flush_lsn()'
@@ -138,7 +136,7 @@ async function watchReplication(
   const isStalled = async (standby: NodeWitness) => {
     const [flushed, replayed] = [await read(primary, FLUSHED), await read(standby, REPLAYED)]
     if (flushed === undefined || replayed === undefined) return false
-    await pause(UNRESPONSIVE_MS)
+    await pause(STANDSTILL_MS)
     const isBehind = (await read(standby, `${REPLAYED} < ${quoteString(flushed)}`)) === 't'
     return isBehind && (await read(standby, REPLAYED)) === replayed
   }

@@ -4,9 +4,7 @@ import { PgLink } from './pg-link.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 
 /** A node that does not answer a trivial query within this time counts as unresponsive. */
-export const UNRESPONSIVE_MS = 2_000
-
-const CONNECT_TIMEOUT_MS = 10_000
+const TIMEOUT_MS = 10_000
 
 /** Never reached: the witness cuts its connection first, so it sends no cancel request. */
 const LIMITS = { timeoutMs: 60_000, cancelGraceMs: 0 }
@@ -18,9 +16,10 @@ export class NodeWitness {
   /** Returns undefined if the node does not accept the connection or does not answer on it. */
   static async open(settings: ConnectionSettings): Promise<NodeWitness | undefined> {
     try {
-      const link = await PgLink.open({ ...settings, connectTimeoutMs: CONNECT_TIMEOUT_MS })
+      // The end of the run must not close this connection: that would look like the effect of a fault.
+      const link = await PgLink.open({ ...settings, over: undefined, connectTimeoutMs: TIMEOUT_MS })
       const witness = new NodeWitness(link)
-      if (isSuccess(await witness.query('SELECT 1', CONNECT_TIMEOUT_MS))) return witness
+      if (isSuccess(await witness.query('SELECT 1'))) return witness
       witness.close()
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
@@ -28,13 +27,13 @@ export class NodeWitness {
     return undefined
   }
 
-  async query(sql: string, timeoutMs = UNRESPONSIVE_MS): Promise<Outcome> {
+  async query(sql: string, timeoutMs = TIMEOUT_MS): Promise<Outcome> {
     const timer = setTimeout(() => this.link.cut(), timeoutMs)
     return this.link.query(sql, LIMITS).finally(() => clearTimeout(timer))
   }
 
-  async isUnresponsive(): Promise<boolean> {
-    return !isSuccess(await this.query('SELECT 1'))
+  async isUnresponsive(timeoutMs = TIMEOUT_MS): Promise<boolean> {
+    return !isSuccess(await this.query('SELECT 1', timeoutMs))
   }
 
   /** Whether the server announced an orderly shutdown in PostgreSQL's words. A killed process announces nothing. */
@@ -45,4 +44,10 @@ export class NodeWitness {
   close(): void {
     this.link.cut()
   }
+}
+
+export async function acceptsClients(endpoint: ConnectionSettings): Promise<boolean> {
+  const witness = await NodeWitness.open(endpoint)
+  witness?.close()
+  return witness !== undefined
 }

@@ -63,3 +63,12 @@ test('a cluster that stays down is a finding, and a fault that was not possible 
   )
   expect(judge(KILL, fault('repair', 3000, 9000, refused))).toMatch(/does not recover after repair/)
 })
+
+test.each([
+  ['n1', 'pause n1: the node kept acknowledging writes'],
+  ['n2', 'agree'],
+])('a write on %s while n1 is paused', (node, expected) => {
+  const before = [write(1900, 1950), write(2001, 2010, LOST), fault('pause', 2000, 2005)]
+  const during = { ...write(5000, 5001), node }
+  expect(judge(...before, during, fault('repair', 6000, 6001), write(7000, 7001))).toBe(expected)
+})

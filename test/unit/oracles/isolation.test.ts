@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { type Engine, runInMemory } from '../../../bench/parts/transactions-in-memory.js'
-import { acknowledgedWrites } from '../../../oracles/acknowledged-writes/acknowledged-writes.js'
 import { isolation, judgeTransactions } from '../../../oracles/isolation/isolation.js'
 import type { Sight } from '../../../oracles/isolation/wrong-order.js'
 import { lostWrites } from '../../../src/campaign/events/client-writes.js'
@@ -188,41 +187,39 @@ const KILL: ClientEvent = {
 }
 
 test.each([
-  ['overwritten values', 'a( ar:0 ar=1 a) b( br:1 br=2 b) c( cr:2 c)', 0, 'agree agree'],
-  [
-    'a chain through an unknown commit',
-    'a( ar:0 ar=1 a) b( br:1 br=2 b? c( cr:2 c)',
-    0,
-    'agree agree',
-  ],
+  ['overwritten values', 'a( ar:0 ar=1 a) b( br:1 br=2 b) c( cr:2 c)', 0, 'agree'],
+  ['a chain through an unknown commit', 'a( ar:0 ar=1 a) b( br:1 br=2 b? c( cr:2 c)', 0, 'agree'],
   [
     'two lost updates',
     'a( ar:0 ar=1 a) a( ar:1 ar=2 a) b( br:0 br=3 b) c( cr:3 c)',
     2,
-    'mismatch mismatch',
+    'an acknowledged write is lost',
   ],
-  ['a lost append', 'a( ax+1 a) b( bx+2 b) c( cx:0,2 c)', 1, 'mismatch mismatch'],
-  ['no final read', 'a( ax+1 a)', undefined, 'inconclusive agree'],
+  ['a lost append', 'a( ax+1 a) b( bx+2 b) c( cx:0,2 c)', 1, 'an acknowledged write is lost'],
+  ['no final read', 'a( ax+1 a)', undefined, 'agree'],
   [
     'a cancelled commit that vanishes',
     'a( ax+1 a~ c( cx:0,1 c) b( bx+2 b) c( cx:0,2 c)',
     0,
-    'agree agree',
+    'agree',
   ],
   [
     'a visible commit that vanishes',
     'a( ax+1 a? c( cx:0,1 c) b( bx+2 b) c( cx:0,2 c)',
     0,
-    'agree mismatch',
+    'a committed write was there, and is gone',
   ],
-])('a failover with %s has the right count of lost writes', (_, text, count, verdicts) => {
+])('a failover with %s has the right count of lost writes', (_, text, count, expected) => {
   const clients = [[KILL, ...historyOf(text)]]
   const plan = { sessions: [], steps: [], features: [] }
   const history = { target: absentTarget.facts, records: [], state: [] }
   const concurrent = { plan, clients, positions: [], leftOut: [] }
   const evidence = { plan, reference: history, subject: history, concurrent }
   expect(lostWrites(clients)?.count).toBe(count)
-  expect(
-    [acknowledgedWrites, isolation].map((one) => one.judge(evidence, postgres).kind).join(' '),
-  ).toBe(verdicts)
+  const verdict = isolation.judge(evidence, postgres)
+  expect(verdict.kind === 'mismatch' ? verdict.summary : verdict.kind).toContain(expected)
+})
+
+test('an append that is missing from a non-empty list is lost', () => {
+  expect(judge('a( ax+1 a) b( bx+2 b) c( cx:0,2 c)')).toMatch(/^lost-commit/)
 })

@@ -1,0 +1,29 @@
+import {
+  findLostTransactions,
+  listWrites,
+  type Mismatch,
+  type Transaction,
+} from '../../src/building-blocks.js'
+
+/** Reports acknowledged transactions that a fault has lost. They would otherwise look like an isolation anomaly. */
+export function findDataLoss(transactions: readonly Transaction[]): Mismatch | undefined {
+  const lost = findLostTransactions(transactions) ?? []
+  const [first] = lost
+  if (!first) return undefined
+  const acknowledged = transactions.filter(
+    (one) => one.end === 'committed' && listWrites(one).length > 0,
+  )
+  const statements = first.steps.flatMap(
+    ({ said }) => said?.statement.sql.replaceAll('${schema}.', '') ?? [],
+  )
+  return {
+    kind: 'mismatch',
+    mismatch: 'lost-commit',
+    code: 'lost-write',
+    stepIndex: undefined,
+    summary: `an acknowledged write is lost: ${lost.length} of ${acknowledged.length} transactions, the first from ${first.session}`,
+    reference: `all ${acknowledged.length} acknowledged transactions`,
+    subject: [`${lost.length} missing, such as:`, ...statements].join('\n'),
+    ignored: [],
+  }
+}
