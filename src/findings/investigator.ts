@@ -1,5 +1,6 @@
 import { gravityOf, isOfRows } from '../model/gravity.js'
 import type { CaseId, Plan } from '../model/plan.js'
+import { unlessCutShort } from '../trial/cut-short.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
@@ -7,6 +8,7 @@ import type { KnownCase } from './accepted/load.js'
 import { triedOnBaseline } from './attribution/baseline.js'
 import { imitatedFault } from './attribution/diagnosis.js'
 import { type CaseDifference, differencesIn } from './differences.js'
+import { WriteKind } from './identity/write-kind.js'
 import { type Finding, keyOfFinding } from './investigate/finding.js'
 import {
   type Investigation,
@@ -96,7 +98,18 @@ export class Investigator {
   }
 
   private async concluded(): Promise<Cause | undefined> {
-    return this.place.conclude(await this.reached(() => this.investigated()))
+    const result = await this.reached(() => this.investigated())
+    const cause = this.place.conclude(result)
+    if (typeof cause === 'string' && result.kind === 'finding')
+      await unlessCutShort(() => this.rerunWithoutWrite(result))
+    return cause
+  }
+
+  /** The wrong rows of a write may mask a second bug, so the case runs again without such writes. */
+  private async rerunWithoutWrite({ write, reduction, case: reduced }: Finding): Promise<void> {
+    if (!write) return
+    const kind = new WriteKind(reduced.plan, write.stepIndex, reduction?.minimal === true)
+    await this.place.consider(await this.tried(kind.leftOutOf(this.waiting.trial.evidence.plan)))
   }
 
   /** Concurrent clients cannot be reduced, but a serial replay of their statements can. Its mismatches join the queue. */

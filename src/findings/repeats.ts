@@ -1,3 +1,4 @@
+import { FAULTS } from '../compat/symptoms.js'
 import type { CaseDifference } from './differences.js'
 import { type GroupMember, listNeededFeatures } from './duplicates.js'
 import { featuresOfCase } from './identity/case-features.js'
@@ -7,7 +8,9 @@ import { asBlamed } from './identity/signature.js'
 /** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
 export function symptomKey(key: DifferenceKey): string {
   const message = key.kind === 'outcome' && !isOfAnyStatement(key) ? key.change : undefined
-  return JSON.stringify([symptomOf(key), key.limit, message])
+  // Other values of `fault` are shapes of the wrong text, which vary with the value.
+  const fault = Object.values(FAULTS).find((one) => one === key.fault)
+  return JSON.stringify([symptomOf(key), key.limit, message, fault])
 }
 
 /** The fingerprint of an unreduced mismatch: its symptom, and the statement's skeleton if the symptom depends on the statement. */

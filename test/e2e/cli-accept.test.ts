@@ -25,23 +25,33 @@ test(
   },
 )
 
-test('a finding is accepted with the other forms of its cause', TIMEOUT, async () => {
+test('known add accepts only the findings that it is given', TIMEOUT, async () => {
   const place = newPlace()
   const file = join(place.folder, 'case.sql')
   writeFileSync(file, "SELECT 'inf'::DOUBLE;\nSELECT '-inf'::DOUBLE;\nSELECT ['inf'::FLOAT];")
   const replay = () =>
     goldeneye(place, ['replay', file, '--subject', 'lab:mutant=plus-inf,nodes=1'])
-  const first = await replay()
-  const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
-  expect(first.stdout).toContain(`${id} also shows as GE-`)
-  const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0', '--name', 'inf']
-  // Whoever looks at the finding first makes a newer run that has it alone.
-  expect((await goldeneye(place, ['replay', id])).code).toBe(1)
-  const added = await goldeneye(place, ['known', 'add', id, ...why])
-  expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('is accepted with it')])
-  expect(added.stdout).toContain('inf-2.case.sql')
+  const [first = '', ...others] = suggestedIds((await replay()).stdout)
+  const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
+  expect((await goldeneye(place, ['known', 'add', first, ...why])).code).toBe(0)
+  expect((await replay()).code).toBe(1)
+  expect((await goldeneye(place, ['known', 'add', ...others, ...why])).code).toBe(0)
   expect((await replay()).code).toBe(0)
 })
+
+test('reduce ID reduces the mismatch of that finding, not the first one of its case', async () => {
+  const place = newPlace()
+  const file = join(place.folder, 'unreduced.case.sql')
+  const header = '-- goldeneye case 1\n-- finding: GE-00000000   oracle: differential   kind: value'
+  writeFileSync(file, `${header}\nSELECT 'inf'::DOUBLE;\nSELECT 1, '24:00:00'::TIME;\n`)
+  const subject = 'lab:mutant=plus-inf+time-24-wraps,nodes=1'
+  const { code, stdout } = await goldeneye(place, ['reduce', file, '--subject', subject])
+  expect([code, stdout.match(/^SELECT.*/gm)]).toEqual([1, [expect.stringContaining('24:00:00')]])
+})
+
+function suggestedIds(summary: string): readonly string[] {
+  return /known add (.*?) --issue/.exec(summary)?.[1]?.split(' ') ?? []
+}
 
 const INCREMENTS = `CREATE TABLE t (c INTEGER);
 INSERT INTO t VALUES (0), (5);
@@ -63,7 +73,7 @@ test(
       return goldeneye(place, ['replay', file, '--subject', `lab:mutant=${mutant},nodes=1`])
     }
     const first = await replay(INCREMENTS)
-    const [, id = ''] = /known add (GE-\w+) --/.exec(first.stdout) ?? []
+    const [id = ''] = suggestedIds(first.stdout)
     const headline = 'the rows of t are wrong after UPDATE t SET c = c + 1: (1) became (2)'
     expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
     const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')

@@ -10,16 +10,16 @@ const FILES = {
   'fine.sql': "SELECT 'duck' AS v;",
 }
 
-test('one cause in several files is one finding, which fails each of them until it is accepted', async () => {
+test('one mismatch in several files is one finding, which fails each of them until it is accepted', async () => {
   const place = newPlace()
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(place.folder, name), text)
   const flags = ['--subject', 'lab:nodes=1,mutant=every-oid-text', '--timeout', '5m', '--out', 'o']
   const replay = () => goldeneye(place, ['replay', ...Object.keys(FILES), ...flags])
   const { code, stdout } = await replay()
   expect(code).toBe(1)
-  expect(stdout).toContain('1 finding after 4 cases')
-  expect(stdout).toContain('columns of type DATE, DOUBLE are described as text')
-  expect(stdout).toContain(' is also in days.sql:2, numbers.sql:1\n')
+  expect(stdout).toContain('2 findings after 4 cases')
+  expect(stdout).toMatch(/DATE.* described as text.*DOUBLE.* described as text/s)
+  expect(stdout).toContain(' is also in days.sql:2\n')
   expect(stdout).toMatch(/ replay .*case\.sql --subject \S+ --timeout 5m\n/)
   const junit = readFileSync(join(place.folder, 'o/latest/junit.xml'), 'utf8')
   const failed = [...junit.matchAll(/<testsuite name="([^"]+)"[^>]* failures="1"/g)]

@@ -58,13 +58,13 @@ async function lookedInto(
   return { ...record, causes, kinds: causes.map(({ mismatch }) => mismatch.mismatch) }
 }
 
-test('a lost commit of concurrent clients is reported under a short script with two sessions', async () => {
+test('a lost commit of concurrent clients is reported with a short script with two sessions', async () => {
   const { causes, findings } = await lookedInto(lost, MUTANT)
-  expect(findings.map(({ mismatch }) => mismatch.mismatch)).toEqual(['outcome', 'lost-commit'])
-  expect(causes).toHaveLength(1)
-  expect(causes[0]?.mismatch.reference).toContain('Conflict on update')
-  expect(causes[0]?.case.plan.clients).toBeUndefined()
-  expect(causes[0]?.case.plan.steps.length).toBeLessThan(10)
+  expect(findings.map(({ mismatch }) => mismatch.mismatch)).toEqual(['lost-commit', 'outcome'])
+  expect(causes).toHaveLength(2)
+  expect(causes[1]?.mismatch.reference).toContain('Conflict on update')
+  expect(causes[1]?.case.plan.clients).toBeUndefined()
+  expect(causes[1]?.case.plan.steps.length).toBeLessThan(10)
 })
 
 test('it stays a finding of its own where the replay agrees', async () => {
@@ -85,8 +85,8 @@ test('it stays a finding where a baseline has the difference of the replay and l
   )
   const baseline = { ...(await mutants.with(MUTANT)), subject }
   const { causes, kinds } = await lookedInto(lost, MUTANT, NONE, baseline)
-  expect(causes.map((one) => one.attribution?.blame === 'baseline')).toEqual([true, false])
-  expect(kinds).toEqual(['outcome', 'lost-commit'])
+  expect(causes.map((one) => one.attribution?.blame === 'baseline')).toEqual([false, true])
+  expect(kinds).toEqual(['lost-commit', 'outcome'])
 })
 
 test('no replay adds a finding where the lost commit is accepted', async () => {

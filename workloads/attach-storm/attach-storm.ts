@@ -61,7 +61,8 @@ export const attachStorm = defineWorkload({
 })
 
 function furnish(world: AttachPlanState): AttachPlanState {
-  say(world, 'a', surely('CREATE TABLE home (i INTEGER PRIMARY KEY, v VARCHAR)'))
+  const key = world.context.supports('on-conflict') ? ' PRIMARY KEY' : ''
+  say(world, 'a', surely(`CREATE TABLE home (i INTEGER${key}, v VARCHAR)`))
   return world
 }
 

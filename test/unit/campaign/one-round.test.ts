@@ -105,7 +105,8 @@ test('types that were unreadable in COPY are accepted there with any value, and 
   const seen = copied("'2000-01-01'::DATE") + copied("'12:00:00'::TIME")
   const known = (await run(inCopy(faulty), [], seen)).findings.map(acceptedAs)
   expect(known).toMatchObject([
-    { known: { match: { format: 'copy' }, also: ['TIME: a value became no value (copy)'] } },
+    { known: { match: { format: 'copy' } } },
+    { known: { match: { format: 'copy' } } },
   ])
   const others = ["'2001-01-01'::DATE", "'13:00:00'::TIME, 1"]
   expect((await run(inCopy(faulty), known, others.map(copied).join(''))).findings).toEqual([])
@@ -123,5 +124,18 @@ test('the type that was seen is accepted, too, where the smallest case has anoth
   const faulty = together(unreadable('DATE'), unreadable('TIMESTAMP'))
   const { findings, types } = await run(faulty, [], "SELECT 1, DATE '1999-12-31' FROM range(2);")
   expect(types).toEqual(['TIMESTAMP'])
-  expect(findings.map(acceptedAs)[0]?.known.also).toEqual(['DATE: a value became no value'])
+  const again = await run(faulty, findings.map(acceptedAs), "SELECT 2, DATE '1998-01-01';")
+  expect(again.findings).toEqual([])
+})
+
+test('accepting wrong BC timestamps does not accept every wrong timestamp', async () => {
+  const select = (...values: string[]) =>
+    values.map((one) => `SELECT '${one}'::TIMESTAMP;`).join('\n')
+  const onlyBC = wrongCells('TIMESTAMP', (cell) =>
+    cell.includes('BC') ? `not TIMESTAMP: at ${cell}` : cell,
+  )
+  const known = (await run(onlyBC, [], select('0044-03-15 (BC)'))).findings.map(acceptedAs)
+  const both = select('0100-07-12 (BC)', '2024-01-02')
+  expect((await run(onlyBC, known, both)).findings).toEqual([])
+  expect((await run(unreadable('TIMESTAMP'), known, both)).types).toEqual(['TIMESTAMP'])
 })

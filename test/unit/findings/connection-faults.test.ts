@@ -46,7 +46,9 @@ test.each([false, true])(
     expect(QUESTIONS).not.toEqual([])
     for (const text of QUESTIONS) {
       const { diagnoses } = await lookedInto(text, ANY_TAG, withOneConnection(isAlwaysIdle))
-      expect(diagnoses.filter(Boolean), text).toEqual(['all sessions share one connection'])
+      expect([...new Set(diagnoses.filter(Boolean))], text).toEqual([
+        'all sessions share one connection',
+      ])
       // The race for a key shows only a wrong error. The wrong status is as grave, and comes at an earlier step.
       const isSecond = isAlwaysIdle && text.includes('CREATE TABLE u')
       expect(diagnoses.findIndex(Boolean), text).toBe(isSecond ? 1 : 0)
@@ -63,7 +65,7 @@ SELECT * FROM t;`
     sql.replace(/^(?:BEGIN|ROLLBACK).*/, 'RESET VARIABLE other'),
   )
   const { diagnoses, causes } = await lookedInto(text, ANY_TAG, deaf)
-  expect([diagnoses[0], causes]).toEqual(['an earlier BEGIN has no effect', 1])
+  expect([diagnoses[0], causes]).toEqual(['an earlier BEGIN has no effect', 2])
 })
 
 /** As a server that takes a new cursor for each query. */

@@ -45,11 +45,11 @@ test.each([
   expect(writes.filter(Boolean)).toEqual([expect.stringMatching(/t: \(\d\) became \(\d\)/)])
 })
 
-test('a count that is wrong because the rows are is one cause', async () => {
+test('a count that is wrong because the rows are is found with them', async () => {
   const text = 'CREATE TABLE t AS SELECT 1 AS i; DELETE FROM t WHERE i > 1; SELECT * FROM t;'
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(/^(DELETE .*)>/, '$1>='))
   const { cases } = await lookedInto(text, NO_LIE, subject, ORACLES)
-  expect(cases).toHaveLength(1)
+  expect(cases).toHaveLength(2)
 })
 
 const ROLLED_BACK = `
@@ -64,9 +64,9 @@ const withoutStart = () =>
 const ANY_TAG: Lie = (_sql, outcome) =>
   outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
 
-test('a transaction that does not begin is one cause, which is told by the row that its ROLLBACK keeps', async () => {
-  const { diagnoses, causes } = await lookedInto(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
-  expect([diagnoses[0], causes]).toEqual(['an earlier START TRANSACTION has no effect', 1])
+test('a transaction that does not begin is diagnosed by the row that its ROLLBACK keeps', async () => {
+  const { diagnoses } = await lookedInto(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
+  expect(diagnoses[0]).toBe('an earlier START TRANSACTION has no effect')
 })
 
 /** A real target that reports one state of a transaction as another. */
@@ -93,7 +93,7 @@ test('a wrong state of a failed transaction is another cause than one that does 
 test('a server that reports some transactions is asked for its status after one that it has missed', async () => {
   const subject = reporting(withoutStart(), 'E', 'I')
   const { causes } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
-  expect(causes).toBe(2)
+  expect(causes).toBe(3)
 })
 
 test('a server that reports no transaction and has them has one fault', async () => {
@@ -194,11 +194,11 @@ test('a count that is accepted in every statement does not hide another count be
   expect(all.filter((one) => !one.known).map(({ mismatch }) => mismatch.stepIndex)).toEqual([201])
 })
 
-test('a write with a wrong count and wrong rows is one finding, of its rows', async () => {
+test('a write with a wrong count and wrong rows is reported with its rows', async () => {
   const text = `
 CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR); INSERT INTO t VALUES (1, 'a');
 INSERT OR REPLACE INTO t VALUES (1, 'b'); SELECT * FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('OR REPLACE', 'OR IGNORE'))
   const { writes } = await lookedInto(text, NO_LIE, subject, ORACLES)
-  expect(writes).toEqual([expect.stringMatching(/t: .* became /)])
+  expect(writes).toContainEqual(expect.stringMatching(/t: .* became /))
 })

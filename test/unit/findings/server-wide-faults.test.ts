@@ -97,14 +97,14 @@ test('the hint for a misspelt cause names the cause', () => {
   expect(readKnownLine(line)).toEqual({ write: expect.stringContaining('the cause exactly') })
 })
 
-test.each([
-  [1, 'table not found'],
-  [2, 'panic: nil pointer'],
-])('a server that sends XX000 for every error has %i causes with "%s"', async (count, message) => {
-  const lie: Lie = (sql, outcome) => {
-    if (outcome.kind !== 'error') return undefined
-    const own = sql.startsWith('DELETE') && ({ errorClass: 'internal', message } as const)
-    return { ...outcome, sqlstate: 'XX000', ...own }
-  }
-  expect((await lookedInto('SELECT x; DELETE FROM missing;', lie)).causes).toBe(count)
-})
+test.each(['table not found', 'panic: nil pointer'])(
+  'XX000 is found for both errors, the second with "%s"',
+  async (message) => {
+    const lie: Lie = (sql, outcome) => {
+      if (outcome.kind !== 'error') return undefined
+      const own = sql.startsWith('DELETE') && ({ errorClass: 'internal', message } as const)
+      return { ...outcome, sqlstate: 'XX000', ...own }
+    }
+    expect((await lookedInto('SELECT x; DELETE FROM missing;', lie)).causes).toBe(2)
+  },
+)

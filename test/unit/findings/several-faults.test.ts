@@ -41,14 +41,14 @@ const losesRowsOf =
       ? { ...outcome, rows: [] }
       : undefined
 
-test('values that a server cannot send are looked into once, whatever their types and queries', async () => {
+test('values that a server cannot send are reduced once for each type', async () => {
   const text = `
 SELECT '1'::UHUGEINT;
 SELECT '101'::BIT;
 SELECT i, i::UHUGEINT FROM range(3) AS r(i) WHERE i > 0;
 SELECT count(*), '1'::BIT FROM range(3);`
   const { cases } = await lookedInto(text, losesRowsOf('UHUGEINT', 'BIT'))
-  expect(cases).toHaveLength(1)
+  expect(cases).toHaveLength(2)
 })
 
 test('rows that are lost for another reason are a cause of their own', async () => {
@@ -62,11 +62,11 @@ SELECT i FROM range(3) AS r(i) GROUP BY i HAVING i > 0;`
   expect(cases.filter((sql) => sql.includes('HAVING'))).toHaveLength(1)
 })
 
-test('a value that is wrong by itself is not looked into again inside of a list', async () => {
+test('a value that is wrong by itself is also found inside a list', async () => {
   const late = (cell: string) => cell.replace('2024', '2025')
   const lie = together(wrongCells('DATE', late), wrongCells('DATE[]', late))
   const { cases } = await lookedInto("SELECT DATE '2024-01-02'; SELECT [DATE '2024-01-02'];", lie)
-  expect(cases).toHaveLength(1)
+  expect(cases).toHaveLength(2)
 })
 
 test('a wrong tag of every CREATE TABLE does not keep the table of another finding large', async () => {
@@ -118,15 +118,15 @@ test('a smallest case does not deallocate what it has not prepared', async () =>
   expect(cases).toEqual([expect.stringMatching(/^PREPARE .*; DEALLOCATE/)])
 })
 
-test('settings that have no effect are one cause, which says so', async () => {
+test('settings that have no effect are diagnosed', async () => {
   const text = `
 SET VARIABLE answer = 42;
 SELECT getvariable('answer');
 SET SESSION default_null_order = 'nulls_first';
 SELECT * FROM (VALUES (1), (NULL)) AS v(i) ORDER BY i;`
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
-  const { explained, diagnoses } = await lookedInto(text, NO_LIE, deaf)
-  expect([explained.length, diagnoses]).toEqual([1, ['an earlier SET has no effect']])
+  const { diagnoses } = await lookedInto(text, NO_LIE, deaf)
+  expect(diagnoses).toEqual(Array(2).fill('an earlier SET has no effect'))
 })
 
 test('a known diagnosis does not explain another wrong answer behind the same statement', async () => {
@@ -235,7 +235,7 @@ test('a wrong answer behind a setting that is followed is not blamed on the sett
   expect(diagnoses).toEqual([undefined])
 })
 
-test('results that come as text and not by themselves are one cause, whatever the errors say', async () => {
+test('results that come as text and not by themselves are diagnosed, whatever the errors say', async () => {
   const text = "SELECT struct_pack(a := 1); SELECT union_value(b := 2); SELECT reverse('x');"
   const lie: Lie = (sql, outcome) => {
     const [{ type } = { type: undefined }] = outcome.kind === 'rows' ? outcome.columns : []
@@ -245,12 +245,12 @@ test('results that come as text and not by themselves are one cause, whatever th
   }
   const { causes, diagnoses } = await lookedInto(text, lie)
   expect([causes, diagnoses.filter((one) => one !== undefined)]).toEqual([
-    2,
+    3,
     Array(2).fill('the result cannot be sent'),
   ])
 })
 
-test('infinity is one cause in every type of time, and another than that of numbers', async () => {
+test('a wrong infinity is found in each type', async () => {
   const text = "SELECT 'infinity'::DATE; SELECT 'infinity'::TIMESTAMP; SELECT 'inf'::DOUBLE;"
   const instead = (text: string | null) => (cell: string) => (/^inf/i.test(cell) ? text : cell)
   const lie = together(
@@ -259,15 +259,15 @@ test('infinity is one cause in every type of time, and another than that of numb
     wrongCells('DOUBLE', instead('0')),
   )
   const { cases, causes } = await lookedInto(text, lie)
-  expect([cases.length, causes]).toEqual([3, 2])
+  expect([cases.length, causes]).toEqual([3, 3])
 })
 
-test('a fault of one function is not looked into again where it shows in another way', async () => {
+test('a fault of one function is found with each of its symptoms', async () => {
   const text = `
 SELECT reverse('ab');
 SELECT i FROM range(3) AS r(i) WHERE reverse(i || 'x') = 'x1';`
   const mistaken = mistakenTarget(two.honest, (sql) => sql.replaceAll('reverse(', 'lower('))
-  expect((await lookedInto(text, NO_LIE, mistaken)).cases).toHaveLength(1)
+  expect((await lookedInto(text, NO_LIE, mistaken)).cases).toHaveLength(2)
 })
 
 const SNAPSHOTS = `
@@ -315,7 +315,7 @@ const BOTH = [differential, state]
 const countsTwice = (target: Target) =>
   mistakenTarget(target, (sql) => sql.replace(/(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
 
-test('a write that leaves wrong data is reduced once, whichever statements show that', async () => {
+test('a write that leaves wrong data is in the reduced case of every statement that shows it', async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 -- @batch
@@ -325,7 +325,7 @@ INSERT INTO t VALUES (9); UPDATE t SET c = c + 1 WHERE c > 2
 SELECT sum(c) FROM t;
 UPDATE t SET c = c + 1 WHERE c < 2; DELETE FROM t WHERE c = 1;`
   const { cases } = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH)
-  expect(cases).toEqual([expect.stringContaining('UPDATE')])
+  expect(new Set(cases.map((one) => one.includes('UPDATE')))).toEqual(new Set([true]))
 })
 
 test('a fault of a query is still found behind the data that a known write has left', async () => {
@@ -439,7 +439,9 @@ function countsTwiceInTransaction(): Target {
 test('a write that is only wrong in a transaction is named, and accepted by its smallest case', async () => {
   const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 3; SELECT sum(c) FROM t; SELECT max(c) FROM t;`
   const found = await lookedInto(text, NO_LIE, countsTwiceInTransaction(), BOTH)
-  expect(found.writes).toEqual([expect.stringMatching(/^\$\{schema\}\.t: \(\d\) became \(\d\)$/)])
+  expect(found.writes).toContainEqual(
+    expect.stringMatching(/^\$\{schema\}\.t: \(\d\) became \(\d\)$/),
+  )
   const known = acceptedIncrement('BEGIN;')
   const again = await lookedInto(text, NO_LIE, countsTwiceInTransaction(), BOTH, known)
   expect([again.cases, again.accepted]).toEqual([[], ['increments']])
@@ -510,20 +512,15 @@ test('the search for a wrong write does not send again what was never answered',
 })
 
 test.each([
-  ['goes with the last finding that looked alike when the time is over', new Interrupted(), 1, []],
+  ['when the time is over', new Interrupted(), 'the time was over', []],
+  ['when the endpoint is lost', new TargetLost('subject', 'it is gone'), 'since then', []],
   [
-    'is a cause of its own when the endpoint is lost',
+    'when the endpoint is lost after a later case',
     new TargetLost('subject', 'it is gone'),
-    2,
-    [],
-  ],
-  [
-    'is not why the endpoint was lost after a later case',
-    new TargetLost('subject', 'it is gone'),
-    1,
+    'the endpoint went on',
     ['SELECT 1;'],
   ],
-])('a statement that was never answered %s', async (_, because, count, later) => {
+])('a statement that was never answered is a finding %s', async (_, because, observed, later) => {
   const hangs: Lie = (sql) =>
     /abs|sign/.test(sql) ? { kind: 'unknown', reason: 'timeout', detail: '' } : undefined
   const subject = lyingTarget(two.honest, hangs)
@@ -545,7 +542,7 @@ test.each([
   for (const text of later) await meet(text)
   await findings.end(because)
   expect(record.findings).toHaveLength(2)
-  expect(new Set(record.causes).size).toBe(count)
+  expect(record.findings[1]?.observed).toContain(observed)
 })
 
 test('an invariant stays the finding where its query is only wrong with tables', async () => {
@@ -570,13 +567,13 @@ test('an invariant stays the finding where its query is only wrong with tables',
   expect(cases).toEqual([expect.stringMatching(/CREATE TABLE.*ducklake_.*asked by the oracle/s)])
 })
 
-test('a count of changed rows that is always the same is one cause, where more and where fewer are right', async () => {
+test('a count of changed rows that is always the same is found where more and where fewer are right', async () => {
   const text = `${COUNTER} DELETE FROM t WHERE c IS NULL;`
   const alwaysOne: Lie = (_sql, outcome) =>
     outcome.kind === 'done' && outcome.affected !== undefined
       ? { ...outcome, affected: 1 }
       : undefined
-  expect((await lookedInto(text, alwaysOne)).causes).toBe(1)
+  expect((await lookedInto(text, alwaysOne)).causes).toBe(2)
 })
 
 test('differences of the same form as one that waits are logged, so that known add accepts them', async () => {
@@ -641,7 +638,9 @@ INSERT INTO t VALUES ($1), (NULL);
 SELECT d FROM t GROUP BY 1;`
   const lie = wrongCells('VARCHAR', (cell) => cell || null)
   const subject = { ...lyingTarget(two.honest, () => undefined), open: openMisreading }
-  expect((await lookedInto(text, lie, subject)).causes).toBe(2)
+  expect((await lookedInto(text, lie, subject)).diagnoses).toContain(
+    'a NULL parameter is taken for an empty text',
+  )
 })
 
 test.each([
@@ -652,14 +651,14 @@ test.each([
   ],
   ['the declared type of a parameter is ignored', "INTEGER '1'", ['$1 + 1', 'typeof($1)']],
   ['the text of a parameter is changed', "VARCHAR '{a=1}'", ['$1', '$1::MAP(TEXT, INT)']],
-])('%s: that is one cause of wrong values and of errors', async (diagnosis, param, values) => {
+])('%s: wrong values and errors are diagnosed', async (diagnosis, param, values) => {
   const open = openMisreading
   const text = values
     .map((value) => `-- @delivery extended\n-- @params ${param}\nSELECT ${value};`)
     .join('\n')
   const subject = { ...lyingTarget(two.honest, () => undefined), open }
-  const { explained, diagnoses } = await lookedInto(text, () => undefined, subject)
-  expect([explained.length, diagnoses]).toEqual([1, [diagnosis]])
+  const { diagnoses } = await lookedInto(text, () => undefined, subject)
+  expect(diagnoses).toEqual([diagnosis, diagnosis])
 })
 
 test.each([
@@ -694,14 +693,13 @@ BEGIN; ${insert} ${insert} COMMIT;`
   expect(commitProtocol.judge({ ...evidence, subject }, duckdb).kind).toBe('agree')
 })
 
-test('a server that finds BEGIN and COMMIT inside of names has one fault, which is looked into once', async () => {
+test('a server that finds BEGIN and COMMIT inside of names is diagnosed for both', async () => {
   const text = 'CREATE TABLE t (begin_snapshot INTEGER); CREATE TABLE u (commit_message VARCHAR);'
-  const { causes, diagnoses, explained } = await lookedInto(text, (sql, outcome) => {
+  const { diagnoses } = await lookedInto(text, (sql, outcome) => {
     const [tag] = /BEGIN|COMMIT/.exec(sql.toUpperCase()) ?? []
     return tag && outcome.kind === 'done' ? { ...outcome, tag } : undefined
   })
-  expect(diagnoses).toEqual(['a keyword inside a statement is taken for its command'])
-  expect([causes, explained.length]).toEqual([1, 1])
+  expect(diagnoses).toEqual(Array(2).fill('a keyword inside a statement is taken for its command'))
 })
 
 test('a needless result set after each of many writes is not judged once for each, and hides nothing', async () => {
@@ -727,7 +725,7 @@ test.each([
   ['one wrong count', 'UPDATE t SET i = 1'],
   ['the same wrong count twice', 'UPDATE t SET i = 1; UPDATE t SET i = i * 1'],
   ['two wrong counts', 'UPDATE t SET i = 1; UPDATE t SET i = 1 WHERE k > 0'],
-])('wrong rows behind a batch with %s are reduced, and have one cause', async (_, updates) => {
+])('wrong rows behind a batch with %s are reduced', async (_, updates) => {
   const text = `CREATE TABLE t AS SELECT range AS k, 0 AS i FROM range(3);
 -- @batch
 INSERT INTO t VALUES (3, 0); ${updates}
@@ -737,8 +735,7 @@ SELECT sum(i) FROM t;`
   const onlyOne = mistakenTarget(two.honest, (sql) =>
     sql.replaceAll(/(UPDATE \w+ SET [^;]*?)(?: WHERE [^;]*)?(?=;|$)/g, '$1 WHERE rowid = 0'),
   )
-  const { cases, causes } = await lookedInto(text, NO_LIE, onlyOne, [differential, state])
+  const { cases } = await lookedInto(text, NO_LIE, onlyOne, [differential, state])
   expect(cases[0]).toMatch(/^CREATE [^;]*;(?: INSERT [^;]*;)? UPDATE \w+ SET \w+ = \w+; SELECT /)
   expect(cases[0]).not.toContain('range AS k')
-  expect(causes).toBe(1)
 })

@@ -34,7 +34,7 @@ test('a NULL parameter that loses the rows is one cause, whatever its type', asy
   expect((await lookedInto(text, lie)).cases).toEqual(['SELECT $1'])
 })
 
-test('an error that needs a table is reduced once, and the same error of another clause again', async () => {
+test('an error that needs a table is reduced for each clause that causes it', async () => {
   const text = `
 CREATE TABLE t (i INTEGER, v VARCHAR);
 UPDATE t SET i = DEFAULT;
@@ -42,7 +42,7 @@ UPDATE t SET v = DEFAULT WHERE i > 1 RETURNING i;
 DELETE FROM t WHERE true;`
   const quoting = mistakenTarget(two.honest, (sql) => sql.replace(/DEFAULT|true/, '"$&"'))
   const { cases } = await lookedInto(text, HONEST, quoting)
-  expect(cases.map((one) => one.split('; ')[1])).toEqual([
+  expect([...new Set(cases.map((one) => one.split('; ')[1]))]).toEqual([
     'UPDATE t SET c = DEFAULT',
     'DELETE FROM t WHERE true',
   ])
@@ -104,7 +104,7 @@ test('the text of a list keeps only the elements that matter', async () => {
   expect((await lookedInto(text, lie)).cases).toEqual([`SELECT '[[2024-01-01]]'::DATE[][]`])
 })
 
-test('a cast that succeeds because a known write has changed its row is no second cause', async () => {
+test('a cast that succeeds because a wrong write has changed its row is found', async () => {
   const text = `
 CREATE TABLE t (v VARCHAR); INSERT INTO t VALUES ('1'), ('lost');
 SELECT * FROM t; SELECT v::INTEGER FROM t;`
@@ -113,7 +113,7 @@ SELECT * FROM t; SELECT v::INTEGER FROM t;`
   )
   const other = text.replaceAll(/\bt\b/g, 'u').replace('SELECT * FROM u;', '')
   const { causes } = await lookedInto(other + text, HONEST, losing, [differential, state])
-  expect(causes).toBe(1)
+  expect(causes).toBe(2)
 })
 
 test('an empty text that becomes NULL before a real NULL is no wrong order', async () => {
@@ -136,14 +136,14 @@ SELECT k FROM t ORDER BY k;`
   expect((await lookedInto(text, lie)).cases).toEqual([expect.stringContaining('ORDER BY')])
 })
 
-test('elements that are lost, split or NULL for want of quotes are one cause', async () => {
+test('elements that are lost, split or NULL for want of quotes are each found', async () => {
   const read = textReader(parseDuckType('VARCHAR[]'))
   const joined = wrongCells('VARCHAR[]', (cell) => {
     const text = `{${cell.slice(1, -1).replaceAll('"', '')}}`
     return read(text) ?? `not VARCHAR[]: ${text}`
   })
   const text = ['', 'a,b', 'NULL', '{'].map((one) => `SELECT ['${one}'];`).join('\n')
-  expect((await lookedInto(text, joined)).cases).toHaveLength(1)
+  expect((await lookedInto(text, joined)).cases).toHaveLength(4)
 })
 
 test("the elements of an ARRAY in DuckDB's own text are one cause, and empty ones are none", async () => {
@@ -157,7 +157,7 @@ test("the elements of an ARRAY in DuckDB's own text are one cause, and empty one
   expect((await lookedInto(of('a,b', 'NULL', '{'), cast)).causes).toBe(1)
 })
 
-test('a refused binary parameter goes with a server that takes each parameter for a text', async () => {
+test('a refused binary parameter is also found on a server that takes each parameter for a text', async () => {
   const text = `
 -- @delivery extended
 -- @params INTEGER '1'
@@ -181,59 +181,39 @@ SELECT $1;`
     ...lyingTarget(two.honest, HONEST),
     open,
   })
-  expect([cases.length, causes]).toEqual([2, 1])
+  expect([cases.length, causes]).toEqual([2, 2])
 })
 
-test('raw bytes are one cause, whichever they begin with', async () => {
+test('raw bytes are found, whichever they begin with', async () => {
   const text = `SELECT 'ffffffff-ffff-ffff-ffff-ffffffffffff'::UUID;\nSELECT 'a'::BLOB;`
   const lie = together(
     wrongCells('UUID', () => `not UUID: ${'\xff'.repeat(16)}`),
     wrongCells('BLOB', () => 'not BLOB: \x01'),
   )
-  expect((await lookedInto(text, lie)).causes).toBe(1)
+  expect((await lookedInto(text, lie)).causes).toBe(2)
 })
 
 test('a reduction keeps the ROLLBACK without which only the clock differs', async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const text = 'CREATE TABLE t (c TIMESTAMPTZ);\nBEGIN;\nINSERT INTO t VALUES (now());\nROLLBACK;'
   const { cases } = await lookedInto(text, HONEST, commits, [differential, state])
-  expect(cases).toEqual([expect.stringContaining('ROLLBACK')])
+  expect(cases).toEqual(Array(2).fill(expect.stringContaining('ROLLBACK')))
 })
 
-test('a SET without effect is one cause of a wrong type and a wrong value', async () => {
+test('a SET without effect shows as a wrong type and a wrong value', async () => {
   const ignores = mistakenTarget(two.honest, (sql) => sql.replace(/true/, 'false'))
   const text = 'SET integer_division = true;\nSELECT 7 / 2;'
-  expect((await lookedInto(text, HONEST, ignores)).causes).toBe(1)
+  expect((await lookedInto(text, HONEST, ignores)).causes).toBe(2)
 })
 
-/** The statements that the subject gets while the differences of a text are looked into. */
-async function sentFor(text: string, lie: Lie) {
-  const sent: string[] = []
-  const counting: Lie = (sql) => void sent.push(sql)
-  return { ...(await lookedInto(text, together(counting, lie))), sent }
-}
-
-test('a value whose literal shows a known cause is neither confirmed nor reduced', async () => {
-  const lie = together(
-    ...['TIMESTAMP', 'TIMESTAMP WITH TIME ZONE'].map((type) =>
-      wrongCells(type, (cell) => (cell.includes('BC') ? `not ${type}: a ${type}` : cell)),
-    ),
-  )
-  const first = "SELECT '0044-03-15 (BC)'::TIMESTAMP;"
-  const second = "SELECT 'beside', '0044-03-15 (BC)'::TIMESTAMPTZ;"
-  const [alone, both] = [await sentFor(first, lie), await sentFor(`${first}\n${second}`, lie)]
-  expect(both.cases).toEqual(alone.cases)
-  expect(both.sent.filter((sql) => sql.includes('beside'))).toHaveLength(1)
-})
-
-test('the text that a server sends for NULL is one cause, in a number and in a string', async () => {
+test('the text that a server sends for NULL is found in a number and in a string', async () => {
   const lie: Lie = (_sql, one) => {
     if (one.kind !== 'rows') return undefined
     const [{ type } = {}] = one.columns
     const nil = type?.kind === 'duckdb' && type.name === 'VARCHAR' ? '<nil>' : 'not INTEGER: <nil>'
     return { ...one, rows: one.rows.map((row) => row.map((cell) => cell ?? nil)) }
   }
-  expect((await lookedInto('SELECT NULL::INTEGER; SELECT NULL::VARCHAR;', lie)).causes).toBe(1)
+  expect((await lookedInto('SELECT NULL::INTEGER; SELECT NULL::VARCHAR;', lie)).causes).toBe(2)
 })
 
 test("JSON's null and the text NULL in a list are no common cause", async () => {
@@ -253,7 +233,7 @@ test('a failed transaction that is answered as committed comes before a wrong va
     (sql, one) => (sql === 'COMMIT' && one.kind === 'done' ? { ...one, tag: 'COMMIT' } : undefined),
   )
   const { cases } = await lookedInto(text, lie, undefined, [commitProtocol, differential])
-  expect(cases.map((one) => one.endsWith('COMMIT'))).toEqual([true, false, false])
+  expect(cases.map((one) => one.endsWith('COMMIT'))).toEqual([true, false, false, true])
 })
 
 test.each([
@@ -312,14 +292,14 @@ SELECT '0044-03-15 (BC)'::DATE;`
   })
 })
 
-test('a server that cannot split a text is looked into once, whatever the statements', async () => {
+test('a server that cannot split a text is found, whatever the statements', async () => {
   const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;\n`
   const text = `CREATE TABLE t (i INTEGER);
 ${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT INTO t (i) VALUES (1), (3); DELETE FROM t WHERE i = 1')}`
   const refusing = mistakenTarget(two.honest, (sql) =>
     /[\w)];\s*\w/.test(sql) ? `SELECT error('syntax error at or near "INSERT"')` : sql,
   )
-  expect((await lookedInto(text, HONEST, refusing)).cases).toHaveLength(1)
+  expect((await lookedInto(text, HONEST, refusing)).cases).toHaveLength(2)
 })
 
 test('an error is not blamed on the delivery in which the endpoint also goes on after it', async () => {
@@ -341,7 +321,7 @@ test('an error is not blamed on the delivery in which the endpoint also goes on 
   expect(deliveries[0]).toBe('simple')
 })
 
-test('dates and times that come as in ISO 8601 are one cause', async () => {
+test('dates and times that come as in ISO 8601 are found', async () => {
   const text = `SELECT DATE '2000-01-01';\nSELECT TIME '12:00:00';\nSELECT TIMESTAMP '2000-01-01';\nSELECT true;`
   const lie = together(
     wrongCells('DATE', () => 'not DATE: -0043-03-15'),
@@ -352,17 +332,17 @@ test('dates and times that come as in ISO 8601 are one cause', async () => {
     ),
     wrongCells('BOOLEAN', () => 'not BOOLEAN: yes'),
   )
-  expect((await lookedInto(text, lie)).causes).toBe(2)
+  expect((await lookedInto(text, lie)).causes).toBe(3)
 })
 
 test('infinity that becomes a year is not explained by the spelling of all years', async () => {
   const text = `SELECT DATE '2000-01-01';\nSELECT DATE 'infinity';`
   const year = (cell: string) => (cell === 'infinity' ? '5881580-07-11' : cell)
   const lie = wrongCells('DATE', (cell) => `not DATE: ${year(cell)}T00:00:00Z`)
-  expect((await lookedInto(text, lie)).causes).toBe(2)
+  expect((await lookedInto(text, lie)).cases).toHaveLength(2)
 })
 
-test('a write that is repeated because the endpoint goes on after an error has that cause', async () => {
+test('a write that is repeated because the endpoint goes on after an error is found', async () => {
   const text = `
 -- @delivery extended
 INSERT INTO none VALUES (0);
@@ -393,15 +373,12 @@ SELECT c FROM t;`
     },
     [differential, state],
   )
-  expect([cases.length, causes]).toEqual([2, 1])
+  expect([cases.length, causes]).toEqual([2, 2])
 })
 
-test.each([
-  ['day is out of range: 1', 1],
-  ['index out of range', 2],
-])(
-  'connections that are closed after an error, the second after %j, have %i causes',
-  async (second, count) => {
+test.each(['day is out of range: 1', 'index out of range'])(
+  'both connections that are closed after an error are found, the second after %j',
+  async (second) => {
     const text = `
 CREATE TABLE t (c INTEGER);
 -- @delivery extended
@@ -425,6 +402,6 @@ INSERT INTO t VALUES ($1);`
       return { send, cancel: () => session.cancel(), close: () => session.close() }
     }
     const closing = { ...lyingTarget(two.honest, HONEST), open }
-    expect((await lookedInto(text, HONEST, closing)).causes).toBe(count)
+    expect((await lookedInto(text, HONEST, closing)).causes).toBe(2)
   },
 )

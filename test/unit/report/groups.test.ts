@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { problemsOf } from '../../../src/report/annotations.js'
 import { finalSummary } from '../../../src/report/console/final.js'
-import { groupFindings, groupsOf, waysOf } from '../../../src/report/findings.js'
+import { groupFindings, groupsOf, NOT_TRIAGED, waysOf } from '../../../src/report/findings.js'
 import { reportPage } from '../../../src/report/html/page.js'
 import { summarize } from '../../../src/report/summary.js'
 import { codeQuality } from '../../../src/report/writers/codequality.js'
@@ -26,8 +26,10 @@ test('on the page, findings with one cause lead to each other', () => {
   )
   const page = reportPage(summarize(events), 'reports/x')
   const link = (id: string) => `<a href="#${id}">${id}</a>`
-  expect(page).toContain(`<li>${link('GE-7f3a9c21')} also shows as ${link('GE-deadbeef')}</li>`)
-  expect(page).toContain(`its cause is probably that of ${link('GE-7f3a9c21')}`)
+  expect(page).toContain(
+    `<li>${link('GE-7f3a9c21')} has probable duplicates: ${link('GE-deadbeef')}</li>`,
+  )
+  expect(page).toContain(`probably a duplicate of ${link('GE-7f3a9c21')}`)
 })
 
 test('the terminal says in words what is graver than the finding that it is counted with', () => {
@@ -75,7 +77,7 @@ test('the reports for CI name a lost commit that is counted with its cause', () 
   const summary = summarize(events)
   for (const write of [junitXml, summaryMarkdown, problemsOf])
     expect(JSON.stringify(write(summary, 'x'))).toContain('graver, GE-deadbeef: lost-commit')
-  expect(junitXml(summary, 'x')).toContain('counted with GE-7f3a9c21')
+  expect(junitXml(summary, 'x')).toContain('probably a duplicate of GE-7f3a9c21')
   expect(JSON.parse(codeQuality(summary, 'x'))).toContainEqual(
     expect.objectContaining({ fingerprint: 'GE-deadbeef', severity: 'critical' }),
   )
@@ -122,4 +124,30 @@ test('only statements with the same error say how far it reaches, and the page h
   const summary = summarize([...run, ...more.map(seen)])
   expect(summary.findings.find((one) => one.id === id)?.seenAt).toEqual(['ROLLBACK'])
   expect(reportPage(summary, 'reports/x')).toContain(`<li>${other}</li>`)
+})
+
+test('the terminal lists the first groups, and the page has the SQL of every unreduced finding', () => {
+  const run = syntheticRun()
+  const story = ['finding-opened', 'finding-closed'].flatMap(
+    (type) => run.find((one) => one.type === type) ?? [],
+  )
+  const ids = Array.from({ length: 60 }, (_, at) => `GE-${`${at}`.padStart(8, '0')}`)
+  const more = ids.flatMap((id, at) => {
+    const steps = [{ session: 'a', text: `SELECT member_${at}_`, reference: '', subject: '' }]
+    const facts = { finding: id, id, steps, status: 'unconfirmed', observed: NOT_TRIAGED } as const
+    return story.map((event) => ({ ...event, ...facts }) as typeof event)
+  })
+  const summary = summarize([...run, ...more])
+  const terminal = finalSummary(summary, { color: false, folder: 'reports/x' }).join('\n')
+  expect(terminal).toContain('and 40 more findings in the report\n60 findings not reduced yet')
+  const page = reportPage(summary, 'reports/x')
+  expect(ids.filter((_, at) => !page.includes(`member_${at}_`))).toEqual([])
+})
+
+test('the summary names a workload that finished no case', () => {
+  const events = syntheticRun().map((event) =>
+    event.type === 'run-started' ? { ...event, workloads: ['idle'], config: { seed: '1' } } : event,
+  )
+  const lines = finalSummary(summarize(events), { color: false, folder: 'reports/x' })
+  expect(lines).toContain('! 1 workload finished no case: idle')
 })

@@ -83,7 +83,7 @@ export const COLLECTIONS: Verbs = {
   },
   known: { says: 'accepted differences: accept one, list them, find those that can go' },
   'known add': {
-    says: 'accept differences with their other forms: they are counted and no findings any more',
+    says: 'mark findings as known differences, so that they no longer fail a run',
     takes: { '<case...>': 'ids of findings (GE-...), case files, or blobs (ge1:...)' },
     flags: {
       'What is said of it': '',
