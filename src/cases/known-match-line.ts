@@ -8,7 +8,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|format|limit|missing|change|uses|after|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -64,7 +64,7 @@ function splitTypes(text: string): readonly string[] {
 export function printMatch(match: KnownMatch): string {
   const { oracle, kinds, skeleton, types, shows, limit, missing, change, uses, after } = match
   const quoted = {
-    ...{ types: types?.join(', '), shows, format: match.format, limit, missing },
+    ...{ types: types?.join(', '), shows, edge: match.edge, format: match.format, limit, missing },
     ...{ change, uses: uses?.join(' '), after, cause: match.cause },
   }
   return [
