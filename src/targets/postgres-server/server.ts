@@ -23,6 +23,9 @@ const SETTINGS: ServerSettings = {
   full_page_writes: 'off',
 }
 
+/** A standby connects with libpq, which would apply PGSSLMODE, PGSERVICE and the like, although they describe the user's server. */
+const WITHOUT_PG_VARIABLES = String.raw`unset PGHOST $(env | sed -n 's/^\(PG[A-Z_]*\)=.*/\1/p'); exec "$0" "$@"`
+
 export type ServerSettings = Readonly<Record<string, string | number>>
 
 export interface ServerPlan {
@@ -44,8 +47,9 @@ export function startServer({
 }: ServerPlan): RunningProgram {
   const all = { ...SETTINGS, port, ...settings }
   return keep({
-    program: join(programs.directory, 'postgres'),
+    program: '/bin/sh',
     arguments: [
+      ...['-c', WITHOUT_PG_VARIABLES, join(programs.directory, 'postgres')],
       '-D',
       data,
       ...Object.entries(all).flatMap(([name, value]) => ['-c', `${name}=${value}`]),
