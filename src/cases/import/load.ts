@@ -24,6 +24,8 @@ export interface LoadedCase {
   readonly skipped: readonly SkippedInput[]
   /** The line on which each step begins, counted from 1, if the format has line numbers. */
   readonly lines?: readonly number[]
+  /** The absolute paths of the files that it includes, directly or not. */
+  readonly includes?: readonly string[]
   /** What both targets must provide; undefined if nothing special is needed. */
   readonly needs?: FileNeeds
   /** Whether it is a sqllogictest file, which may have statements that fail on purpose, or none. */

@@ -42,9 +42,10 @@ function valuesOf({ steps }: Plan): readonly Value[] {
   )
 }
 
-function valuesIn({ sql, params }: Statement, step: number): readonly Value[] {
+function valuesIn({ sql, postgres, params }: Statement, step: number): readonly Value[] {
   if (/\brecursive\b/i.test(sql)) return [] // With other numbers a recursive query may never end.
-  const tokens = tokenize(sql)
+  // A separate PostgreSQL text would keep its literals. Parameters are shared by both texts.
+  const tokens = postgres === undefined ? tokenize(sql) : []
   const literals = tokens.map((token, at) => ({
     step,
     at,

@@ -48,3 +48,19 @@ test('a column is not removed from only one of the two texts of its table', asyn
   )
   expect(statementsOf(reduced.plan)).toEqual([table])
 })
+
+test('a literal is not simplified in only one of the two texts', async () => {
+  const sql = "SELECT extract(second FROM TIMESTAMP '2026-03-04 05:06:01.7') + 42"
+  const both = statement(sql, { postgres: `${sql}::int8` })
+  const plan = {
+    sessions: [{ name: 'a', node: 'any' }],
+    steps: [{ kind: 'statement', session: 'a', statement: both }],
+    features: [],
+  } as const
+  const { case: reduced } = await reduceWhile(
+    { header: {}, plan },
+    async (candidate) => statementsOf(candidate.plan).some((one) => one.postgres !== undefined),
+    { ...UNLIMITED, grammar: await duckdbGrammar() },
+  )
+  expect(statementsOf(reduced.plan)).toEqual([both])
+})

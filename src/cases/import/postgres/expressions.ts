@@ -2,7 +2,7 @@ import type { A_Const, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-q
 import { closingBracket } from '../../../sql/brackets.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { namesIn } from './names.js'
-import { as, type Source } from './source.js'
+import { as, has, type Source } from './source.js'
 import type { Types } from './types.js'
 
 /** Writes types, literals of lists and bytes, `unnest(a, b)` and `FOR UPDATE` so that DuckDB has them, too. */
@@ -61,8 +61,13 @@ export function editResults(source: Source, { targetList = [], distinctClause }:
     const [name, from] = [namesIn(call?.funcname).at(-1), source.at(call?.location)]
     if (name === 'avg') source.insert(from, ' 1::float8 *', 'postgres')
     if (name !== 'extract' && name !== 'date_part') continue
-    const type = /epoch|julian/i.test(JSON.stringify(call?.args?.[0])) ? 'float8' : 'int8'
-    source.insert(closingBracket(source.tokens, source.nameEnd(from)) + 1, `::${type}`, 'postgres')
+    const field = as('A_Const', call?.args?.[0])?.sval?.sval
+    const type = /epoch|julian/i.test(field ?? '') ? 'float8' : 'int8'
+    // DuckDB drops the fraction of seconds and milliseconds, which a cast would round.
+    const hasFraction = field === undefined || /^(?:s|ms|millis)/i.test(field)
+    if (hasFraction) source.insert(from, ' trunc(', 'postgres')
+    const end = closingBracket(source.tokens, source.nameEnd(from)) + 1
+    source.insert(end, `${hasFraction ? ')' : ''}::${type}`, 'postgres')
   }
 }
 
@@ -133,7 +138,18 @@ function editGroups(source: Source, { groupClause = [], targetList = [] }: Selec
     const place = places[at]?.ival?.ival
     return place === undefined ? columnIn(node) : columns[place - 1]
   })
-  const others = columns.filter((one) => one && !one.endsWith('*') && !grouped.includes(one))
+  // Adding a column of ROLLUP, CUBE or GROUPING SETS would put it into every grouping set.
+  const sets = groupClause.filter((node) => as('GroupingSet', node))
+  const isInSet = (at: number) => {
+    const target = as('ResTarget', targetList[at])
+    const names: unknown[] = [target?.name, namesIn(as('ColumnRef', target?.val)?.fields).at(-1)]
+    return has(sets, (key, value) =>
+      key === 'ival' ? value === at + 1 : key === 'sval' && names.includes(value),
+    )
+  }
+  const others = columns.filter(
+    (one, at) => one && !isInSet(at) && !one.endsWith('*') && !grouped.includes(one),
+  )
   const location = places[0]?.location ?? as('ColumnRef', groupClause[0])?.location
   if (others.length > 0 && location !== undefined)
     source.insert(source.at(location), ` ${others.join(', ')},`, 'duckdb')

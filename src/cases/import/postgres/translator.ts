@@ -10,6 +10,7 @@ import { formOf } from './form.js'
 import { namesIn, quoteNames } from './names.js'
 import { as, type BothTexts, has, type NodeOf, Source, type Tag } from './source.js'
 import { keyOf, Tables } from './tables.js'
+import { TransactionScope } from './transaction-scope.js'
 import { nameOf, Types } from './types.js'
 
 type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Translation }
@@ -25,6 +26,7 @@ export class Translator {
   private readonly types: Types
   private readonly tables: Tables
   private readonly alterations: Alterations
+  private readonly scopes = new Map<string, TransactionScope>()
 
   /** By the form of statements that were read since the last definition. */
   private forms = newForms()
@@ -35,13 +37,26 @@ export class Translator {
     this.alterations = new Alterations(this.tables, origin)
   }
 
-  /** What becomes of a text. An application sends few forms of statements, and most of them stay as they are. */
-  translate(sql: string): Translation {
+  /** Translates the next text of a session. */
+  translate(sql: string, session = ''): Translation {
+    const scope =
+      this.scopes.get(session) ?? new TransactionScope((one) => this.translateCached(one))
+    this.scopes.set(session, scope)
+    return sql.includes(';') ? this.translateBatch(sql, scope) : scope.translate(sql)
+  }
+
+  /** Call when a session is closed or reset. */
+  forget(session: string): void {
+    this.scopes.delete(session)
+  }
+
+  /** An application sends few forms of statements, and most of them stay as they are. */
+  private translateCached(sql: string): Translation {
     const text = formOf(sql)
     if (text === undefined && /\b(?:create|alter|drop)\b/i.test(sql)) this.forms = newForms()
     const form = text === undefined ? undefined : this.forms(text)
     if (form?.staysAsItIs) return [{ sql }]
-    const all = this.translated(sql)
+    const all = this.statement(sql)
     const [only] = all
     if (form && all.length === 1 && typeof only === 'object')
       form.staysAsItIs = only.sql === sql && only.postgres === undefined
@@ -49,11 +64,11 @@ export class Translator {
   }
 
   /** Several statements that were sent as one text stay one. */
-  private translated(sql: string): Translation {
+  private translateBatch(sql: string, scope: TransactionScope): Translation {
     const slices = splitStatements(sql)
     // A function may have semicolons inside.
-    if (slices.length < 2 || Source.read(sql)) return this.statement(sql)
-    const all = slices.flatMap(({ text }) => this.statement(text))
+    if (slices.length < 2 || Source.read(sql)) return scope.translate(sql)
+    const all = slices.flatMap(({ text }) => scope.translate(text))
     const texts = all.filter((one) => typeof one !== 'string')
     const reasons = all.filter((one) => typeof one === 'string')
     const isSame =
@@ -128,10 +143,19 @@ export class Translator {
     DeallocateStmt: (source, { isall }) =>
       isall ? ['only PostgreSQL has DEALLOCATE ALL'] : [source.written()],
     DropStmt: (source, node) => this.drop(source, node),
-    TruncateStmt: (source, { relations = [] }) =>
-      relations.map((one) => ({
+    TruncateStmt: (source, { relations = [], restart_seqs, behavior }) => [
+      ...relations.map((one) => ({
         sql: `TRUNCATE ${source.name(as('RangeVar', one)?.location)}`,
       })),
+      ...(restart_seqs
+        ? [
+            'only PostgreSQL has RESTART IDENTITY: the tables are emptied, but their sequences continue',
+          ]
+        : []),
+      ...(behavior === 'DROP_CASCADE'
+        ? ['only PostgreSQL has TRUNCATE CASCADE: only the named tables are emptied']
+        : []),
+    ],
     CreateSchemaStmt: (source, { schemaname, authrole }) => {
       if (schemaname === 'public') return [PUBLIC]
       const from = source.find(/^AUTHORIZATION$/)
@@ -183,6 +207,7 @@ export class Translator {
     if (kind === 'VAR_SET_MULTI' || kind === 'VAR_RESET_ALL' || isOther || isOnlyOfPostgres(name))
       return ['only PostgreSQL has these settings']
     if (name !== 'search_path' || !this.origin.isPostgres) return [source.written()]
+    if (kind === 'VAR_RESET' || kind === 'VAR_SET_DEFAULT') return [{ sql: 'RESET search_path' }]
     const schemas = args
       .map((one) => as('A_Const', one)?.sval?.sval ?? '')
       .filter((schema) => schema !== '' && schema !== 'pg_catalog')

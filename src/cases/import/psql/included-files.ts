@@ -19,6 +19,8 @@ export interface IncludePlaces {
 
 /** Files must be in the script's own folder tree: a script from elsewhere must not bring others into a case. */
 export class IncludedFiles {
+  /** The absolute path of each file that was read. */
+  readonly paths: string[] = []
   private count = 0
   private length = 0
 
@@ -30,7 +32,11 @@ export class IncludedFiles {
     for (const path of new Set(folders.map((folder) => resolve(folder, name)))) {
       try {
         const real = realpathSync(path)
-        if (!isAbove(relative(realpathSync(root), real))) return { path, bytes: this.bytesOf(real) }
+        if (!isAbove(relative(realpathSync(root), real))) {
+          const bytes = this.bytesOf(real)
+          this.paths.push(path)
+          return { path, bytes }
+        }
         because = "names a file outside of the script's folder"
       } catch (error) {
         if (error instanceof UsageError) throw error

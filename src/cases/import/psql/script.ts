@@ -77,7 +77,7 @@ export class ScriptReader {
   private rest = { text: '', line: 1, at: 0 }
   private readonly variables = new Variables()
   private readonly conditions = new Conditions()
-  private readonly includes: IncludedFiles
+  readonly includes: IncludedFiles
   private readonly including: string[]
   private buffer = emptyBuffer()
   /** What `\g` sends again if no statement stands before it. */

@@ -89,7 +89,14 @@ export function convertSqlLogicTest(
   }
   const { plan, lines } = planOf(suited, file.dialect === 'sqlite')
   const found = texts.length + skips.total
-  return { case: { header: {}, plan }, needs, lines, skipped: skips.list(), found }
+  return {
+    case: { header: {}, plan },
+    needs,
+    lines,
+    skipped: skips.list(),
+    found,
+    includes: files.paths,
+  }
 }
 
 function touchesFiles(sql: string, repository: string | undefined): boolean {

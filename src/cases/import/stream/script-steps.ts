@@ -62,6 +62,10 @@ export class ScriptSteps {
     return this.plan.clients
   }
 
+  get includes(): readonly string[] {
+    return this.script.includes.paths
+  }
+
   skipped(): readonly SkippedInput[] {
     return this.skips.list()
   }
@@ -72,9 +76,10 @@ export class ScriptSteps {
 
   /** What becomes of one step, in words that both sides understand. */
   private translated(step: Step): readonly Step[] {
+    if (step.kind === 'close') this.translator.forget(step.session)
     if (step.kind !== 'statement' || step.statement.postgres !== undefined) return [step]
     const { statement } = step
-    return this.translator.translate(statement.sql).flatMap((text) => {
+    return this.translator.translate(statement.sql, step.session).flatMap((text) => {
       if (typeof text !== 'string') return [{ ...step, statement: { ...statement, ...text } }]
       this.skips.add(text, statement.sql)
       return []
@@ -88,5 +93,11 @@ export function convertScript(text: string, fileName: string, fromDatabase?: str
   const { steps, lines } = script.read(text, true)
   const { sessions, clients } = script
   const plan = { sessions, steps, ...(clients.length > 0 && { clients }), features: [] }
-  return { plan, lines, skipped: script.skipped(), remarks: script.remarks() }
+  return {
+    plan,
+    lines,
+    skipped: script.skipped(),
+    remarks: script.remarks(),
+    includes: script.includes,
+  }
 }

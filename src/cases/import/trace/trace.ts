@@ -120,6 +120,7 @@ export class TraceConverter {
   private release({ connection, line }: TraceRecord, session: string): void {
     this.left.delete(connection)
     this.pool.release(connection)
+    this.translator.forget(connection)
     this.onCommit.forget(connection)
     if (this.transactionUs.delete(connection)) this.renew(session, line)
   }
@@ -135,6 +136,7 @@ export class TraceConverter {
       this.skips.add('gives a connection back to its pool', record.sql)
       if (this.pool.isUsed(session)) this.renew(session, line)
       this.onCommit.forget(connection)
+      this.translator.forget(connection)
       return []
     }
     const nowUs = this.transactionUs.get(connection) ?? timeOf(record)
@@ -158,7 +160,7 @@ export class TraceConverter {
     }
     if (originals.length === 0) reasons.push('has no statement')
     const whole = kept.length > 1 ? `${kept.join(';\n')};` : kept.join()
-    const all = whole === '' ? [] : this.translator.translate(whole)
+    const all = whole === '' ? [] : this.translator.translate(whole, connection)
     const texts = all.filter((one) => typeof one !== 'string')
     for (const reason of [...reasons, ...all.filter((one) => typeof one === 'string')])
       this.skips.add(reason, record.sql)

@@ -236,3 +236,51 @@ test('a statement becomes the same whichever of its form came before it', () => 
     alone.toReversed(),
   )
 })
+
+test.each([
+  'SELECT v, n, count(*) FROM t GROUP BY v, ROLLUP(n)',
+  'SELECT v, t.n AS m FROM t GROUP BY v, CUBE(m)',
+  'SELECT v, n FROM t GROUP BY 1, GROUPING SETS (2, ())',
+])('keeps the grouping sets of %s', (sql) => {
+  expect(new Translator(OF_DUMP).translate(sql)).toEqual([{ sql }])
+})
+
+test('seconds are truncated on both sides', () => {
+  expect(
+    new Translator(OF_DUMP).translate('SELECT extract(second FROM d) AS s FROM t'),
+  ).toMatchObject([{ postgres: 'SELECT trunc( extract(second FROM d))::int8 AS s FROM t' }])
+})
+
+test.each([
+  [
+    'BEGIN; SAVEPOINT s; DELETE FROM a; ROLLBACK TO s; DELETE FROM b; COMMIT',
+    'BEGIN; DELETE FROM a; ROLLBACK; BEGIN; DELETE FROM b; COMMIT',
+    /SAVEPOINT$/,
+  ],
+  [
+    'BEGIN; DELETE FROM a; SAVEPOINT s; SELECT 1; ROLLBACK TO s; COMMIT',
+    'BEGIN; DELETE FROM a; SELECT 1; COMMIT',
+    /ROLLBACK TO$/,
+  ],
+  [
+    'BEGIN; DELETE FROM a; SAVEPOINT s; DELETE FROM b; ROLLBACK TO s; DELETE FROM c; COMMIT; SELECT 1',
+    'BEGIN; DELETE FROM a; DELETE FROM b; ROLLBACK; SELECT 1',
+    /whole transaction is rolled back/,
+  ],
+  [
+    'BEGIN; SET LOCAL search_path = b; COMMIT',
+    "BEGIN; SET search_path = 'b'; COMMIT; RESET search_path",
+    /^$/,
+  ],
+  [
+    'SET search_path = a; BEGIN; SET LOCAL search_path = b; ROLLBACK',
+    "SET search_path = 'a'; BEGIN; SET search_path = 'b'; ROLLBACK; SET search_path = 'a'",
+    /^$/,
+  ],
+  ['TRUNCATE a RESTART IDENTITY', 'TRUNCATE a', /sequences continue/],
+])('%s is translated exactly, or the difference is reported', (script, expected, reason) => {
+  const all = translated(OF_DUMP, ...script.split('; ')).flat()
+  const reasons = all.filter((text) => text.startsWith('only PostgreSQL'))
+  expect(all.filter((text) => !reasons.includes(text)).join('; ')).toBe(expected)
+  expect(reasons.join()).toMatch(reason)
+})
