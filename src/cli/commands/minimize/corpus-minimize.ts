@@ -10,10 +10,12 @@ import { Dialogue } from '../../dialogue.js'
 import { EXIT } from '../../exit.js'
 import { interruptible } from '../../interrupt.js'
 import { noteLine } from '../../output/lines.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { CORPUS } from '../corpus/corpus-folder.js'
 import type { GivenFlags } from '../flags.js'
+import { pinDependencies, resolveDependencies } from './dependencies.js'
 import {
-  copyInto,
+  copyCases,
   isBelow,
   isDeleted,
   type MinimizedFile,
@@ -48,21 +50,55 @@ function observing(
       }
       for (const { error } of observed.broken) noteLine(`${error.message}\n  next: ${error.hint}`)
       await conclude(observed, signal)
-      return observed.broken.length > 0 ? EXIT.inconclusive : EXIT.agree
+      const { length: broken } = observed.broken
+      return requireEvidence(EXIT.agree, [
+        {
+          what: 'the features of every case are kept',
+          unit: 'case',
+          asked: files.length,
+          verified: files.length - broken,
+          shareMin: 1,
+          ...(broken > 0 && {
+            because: 'they could not be run',
+            next: 'fix or remove the files named above',
+          }),
+        },
+      ])
     }),
   )
 }
 
-function minimize(task: MinimizeTask): Promise<number> {
-  const files = minimizedFiles(task.roots)
-  return observing(files, task, async (observed, signal) => {
-    const all = candidatesOf(files, observed.index, ({ pinned }) => pinned !== undefined)
-    const choice = chooseCases(all)
+async function minimize(task: MinimizeTask): Promise<number> {
+  const found = await resolveDependencies(minimizedFiles(task.roots))
+  return observing(found, task, async (observed, signal) => {
+    const { choice, files } = chooseWithDependencies(found, observed)
     remember(choice, files, observed)
     const minimized = { ...observed, choice, files: new Map(files.map((one) => [one.file, one])) }
     process.stdout.write(task.flags.json ? minimizedJson(minimized) : minimizedText(minimized))
     await apply(choice, files, { ...task, signal })
   })
+}
+
+/** Repeats the choice with more files pinned, until no remaining case depends on a file that would go. */
+function chooseWithDependencies(
+  files: readonly MinimizedFile[],
+  observed: ObservedCorpus,
+): { readonly choice: CorpusSelection; readonly files: readonly MinimizedFile[] } {
+  const choice = chooseCases(
+    candidatesOf(files, observed.index, ({ pinned }) => pinned !== undefined),
+  )
+  const next = pinDependencies(files, new Set(choice.gone.map(({ name }) => name)))
+  return next.every((one, at) => one === files[at])
+    ? { choice, files }
+    : chooseWithDependencies(next, observed)
+}
+
+function selectFiles(
+  kept: CorpusSelection['kept'],
+  files: readonly MinimizedFile[],
+): readonly MinimizedFile[] {
+  const byName = new Map(files.map((one) => [one.file, one]))
+  return kept.flatMap(({ candidate }) => byName.get(candidate.name) ?? [])
 }
 
 /** Contents that lie in several files count as kept when one of the files stays. */
@@ -84,7 +120,7 @@ async function apply(
 ): Promise<void> {
   const { to } = flags
   if (to !== undefined) {
-    for (const { candidate } of kept) copyInto(to, candidate.name, roots)
+    copyCases(to, selectFiles(kept, files), roots)
     noteLine(`copied ${plural(kept.length, 'case')} to ${to}`)
   }
   if (flags.delete) {
@@ -117,23 +153,30 @@ async function confirmed(question: string, signal: AbortSignal): Promise<boolean
 }
 
 /** Copies the cases of other folders that add features to the corpus. All cases of the corpus itself are kept. */
-function merge({ roots, ...task }: MinimizeTask, folders: readonly string[]): Promise<number> {
+async function merge(
+  { roots, ...task }: MinimizeTask,
+  folders: readonly string[],
+): Promise<number> {
   const [into = ''] = roots
-  const corpus = minimizedFilesIfAny(into)
+  const corpus = await resolveDependencies(minimizedFilesIfAny(into))
   const has = new Set(corpus.map(({ key }) => key))
-  const fresh = minimizedFiles(folders).filter(({ key }) => !has.has(key))
+  const fresh = (await resolveDependencies(minimizedFiles(folders))).filter(
+    ({ key }) => !has.has(key),
+  )
   const incoming = fresh.filter((file) => !isKnown(file))
   return observing([...corpus, ...incoming], { roots, ...task }, async ({ index }) => {
     const inCorpus = new Set(corpus)
     const all = candidatesOf([...corpus, ...incoming], index, (file) => inCorpus.has(file))
     const before = chooseCases(all.filter(({ isPinned }) => isPinned))
     const { kept, featuresAfter } = chooseCases(all)
+    const taken = kept.filter(({ candidate }) => !candidate.isPinned)
+    const copies = copyCases(into, selectFiles(taken, incoming), folders)
     const merged = {
-      taken: kept
-        .filter(({ candidate }) => !candidate.isPinned)
-        .map(({ candidate: { name }, alone }) => {
-          return { from: name, to: copyInto(into, name, folders), alone }
-        }),
+      taken: taken.map(({ candidate, alone }, at) => ({
+        from: candidate.name,
+        to: copies[at] ?? '',
+        alone,
+      })),
       incoming: incoming.length,
       refused: fresh.length - incoming.length,
       featuresBefore: before.featuresBefore,

@@ -1,16 +1,23 @@
-import { constants, copyFileSync, mkdirSync, readFileSync, unlinkSync } from 'node:fs'
-import { basename, dirname, join, relative, resolve, sep } from 'node:path'
+import { constants, copyFileSync, existsSync, mkdirSync, readFileSync, unlinkSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
 import { isFolder } from '../../../cases/import/load.js'
 import { keyOf } from '../../../corpus/minimize/feature-index.js'
 import { pinnedBy } from '../../../corpus/minimize/pinned.js'
+import { UsageError } from '../../../model/errors.js'
 import { writeOrRefuse } from '../../../model/not-written.js'
 import { anyCasesIn } from '../../case-files.js'
 import { freeName } from '../../new-files.js'
+import { noteLine } from '../../output/lines.js'
 import { corpusFiles } from '../corpus/corpus-folder.js'
 
 export interface MinimizedFile {
   readonly file: string
+  /** Its key in the feature index. */
   readonly key: string
+  /** A hash of this file alone. */
+  readonly hash: string
+  /** The files that it includes or reads; see resolveDependencies. */
+  readonly dependencies: readonly string[]
   /** Why the file is kept even if it adds no feature; undefined for all others. */
   readonly pinned: string | undefined
 }
@@ -26,10 +33,17 @@ export function minimizedFilesIfAny(folder: string): readonly MinimizedFile[] {
 function readFile(file: string): MinimizedFile {
   try {
     const contents = readFileSync(file)
-    return { file, key: keyOf(file, contents), pinned: pinnedBy(file, contents.toString('utf8')) }
+    const hash = keyOf(file, contents)
+    return {
+      file,
+      key: hash,
+      hash,
+      dependencies: [],
+      pinned: pinnedBy(file, contents.toString('utf8')),
+    }
   } catch {
     // No other file has this key. The file is reported as broken when it is parsed as a case.
-    return { file, key: `unreadable ${file}`, pinned: undefined }
+    return { file, key: `unreadable ${file}`, hash: '', dependencies: [], pinned: undefined }
   }
 }
 
@@ -37,11 +51,44 @@ export function isBelow(path: string, folder: string): boolean {
   return `${resolve(path)}${sep}`.startsWith(`${resolve(folder)}${sep}`)
 }
 
-/** Copies a file to the place below a folder that it has below one of `roots`, under a free name. Throws UsageError. */
-export function copyInto(folder: string, from: string, roots: readonly string[]): string {
-  const root = roots.find((name) => isBelow(from, name) && resolve(from) !== resolve(name))
-  const to = freeName(join(folder, root === undefined ? basename(from) : relative(root, from)))
-  writeOrRefuse(to, 'name a folder that can be', () => {
+/**
+ * Copies cases with their dependencies, keeping their paths below `roots`, and returns the path of each case's copy. A case is renamed
+ * if its name is taken. A dependency cannot be, so then nothing is copied. Throws UsageError.
+ */
+export function copyCases(
+  folder: string,
+  cases: readonly MinimizedFile[],
+  roots: readonly string[],
+): readonly string[] {
+  const rootOf = (file: string) =>
+    roots.find((name) => isBelow(file, name) && resolve(file) !== resolve(name)) ?? dirname(file)
+  const needed = new Map<string, string>()
+  for (const { file, dependencies } of cases) {
+    const root = rootOf(file)
+    for (const from of dependencies) {
+      if (!isBelow(from, root)) {
+        noteLine(`warning: ${file} needs ${from}, which is outside of ${root} and is not copied`)
+        continue
+      }
+      const to = join(folder, relative(root, from))
+      const other = needed.get(to) ?? to
+      if (existsSync(other) && (isFolder(other) || !readFileSync(other).equals(readFileSync(from))))
+        throw new UsageError(
+          `${file} needs ${from}, but a different file has the name ${to}; nothing was copied`,
+          'rename the file, also in the cases that use it',
+        )
+      needed.set(to, from)
+    }
+  }
+  for (const [to, from] of needed) if (!existsSync(to)) copy(from, to)
+  return cases.map(({ file }) => {
+    const to = join(folder, relative(rootOf(file), file))
+    return needed.get(to) === resolve(file) ? to : copy(file, freeName(to))
+  })
+}
+
+function copy(from: string, to: string): string {
+  writeOrRefuse(to, 'name a writable folder', () => {
     mkdirSync(dirname(to), { recursive: true })
     copyFileSync(from, to, constants.COPYFILE_EXCL)
   })
@@ -49,9 +96,9 @@ export function copyInto(folder: string, from: string, roots: readonly string[])
 }
 
 /** Deletes a file. False where its contents have changed since they were judged, or where it cannot be deleted. */
-export function isDeleted({ file, key }: MinimizedFile): boolean {
+export function isDeleted({ file, hash }: MinimizedFile): boolean {
   try {
-    if (keyOf(file, readFileSync(file)) !== key) return false
+    if (keyOf(file, readFileSync(file)) !== hash) return false
     unlinkSync(file)
     return true
   } catch {

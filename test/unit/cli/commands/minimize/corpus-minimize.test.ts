@@ -88,7 +88,8 @@ test('tells what stays and what could go, and changes nothing; then copies, then
   expect(told).toMatchInlineSnapshot(`
     {
       "code": 0,
-      "stderr": "",
+      "stderr": "checked whether the features of every case are kept: 5 of 5 cases
+    ",
       "stdout": "features  28 before = 28 after
     cases     5 → 3, 1 of them pinned
     run time  N s → N s on DuckDB N
@@ -108,7 +109,9 @@ test('tells what stays and what could go, and changes nothing; then copies, then
   expect(filesIn(folder)).toEqual(Object.keys(inCorpus(CORPUS)).sort())
 
   const to = join(folder, 'smaller')
-  expect((await minimize(folder, { to })).stderr).toBe('copied 3 cases to /smaller\n')
+  expect((await minimize(folder, { to })).stderr).toBe(
+    'copied 3 cases to /smaller\nchecked whether the features of every case are kept: 5 of 5 cases\n',
+  )
   expect(filesIn(to)).toEqual([
     'regressions/held.case.sql',
     'seeds/all.case.sql',
@@ -125,6 +128,9 @@ test('tells what stays and what could go, and changes nothing; then copies, then
       next: Write \`-- @compare rows=ordered|bag|count|none columns=2:bag,3:ulps=64 because <why>\`, columns being optional.
     2 files would be deleted, named above
     deleted 2 files
+    checked whether the features of every case are kept: 5 of 6 cases; the rest: they could not be run
+    inconclusive: could not verify that the features of every case are kept (5 of 6 cases): they could not be run
+      next: fix or remove the files named above
     "
   `)
   expect(filesIn(join(folder, 'corpus'))).toEqual([
@@ -167,6 +173,9 @@ test('takes in what brings something: never over a file, never the same twice, n
       "code": 3,
       "stderr": "/other/hidden.case.sql: The secret "none" is not set.
       next: Export GOLDENEYE_SECRET_NONE, or take the statements that use it out.
+    checked whether the features of every case are kept: 3 of 4 cases; the rest: they could not be run
+    inconclusive: could not verify that the features of every case are kept (3 of 4 cases): they could not be run
+      next: fix or remove the files named above
     ",
       "stdout": "features  14 → 20
     taken     1 of 3 new cases into /corpus
@@ -238,4 +247,29 @@ test('deleting asks a terminal, and there is none', () => {
   expect(() => minimizeTask(['corpus'], { delete: true })).toThrow('no terminal to ask')
   setTerminal(true)
   expect(minimizeTask(['corpus'], { delete: true }).flags).toEqual({ delete: true })
+})
+
+const INCLUDING = {
+  'main.sql': "\\i parts/setup.sql\n\\copy t from 'rows.txt'\nSELECT sum(k) FROM t;\n",
+  'parts/setup.sql': '\\ir table.sql\n',
+  'parts/table.sql': WRITES,
+  'rows.txt': '3\n',
+}
+
+test('--to copies and --delete keeps every file that a kept case includes', async () => {
+  const folder = newFolder(inCorpus({ ...INCLUDING, 'spare.sql': WRITES }))
+  await minimize(folder, { to: join(folder, 'smaller') })
+  await minimize(folder, { delete: true, yes: true })
+  for (const name of ['smaller', 'corpus']) {
+    expect(filesIn(join(folder, name))).toEqual(['main.sql', 'parts/setup.sql', 'parts/table.sql'])
+    expect(existsSync(join(folder, name, 'rows.txt'))).toBe(true)
+  }
+})
+
+test('--merge copies nothing if a different file has the name of a dependency', async () => {
+  const folder = newFolder(inCorpus({ 'parts/table.sql': 'SELECT 1;\n' }))
+  await expect(minimize(folder, { merge: [newFolder(INCLUDING)] })).rejects.toThrow(
+    'a different file has the name',
+  )
+  expect(filesIn(join(folder, 'corpus'))).toEqual(['parts/table.sql'])
 })
