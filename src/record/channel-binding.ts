@@ -1,3 +1,7 @@
+import { X509Certificate } from 'node:crypto'
+import type { Socket } from 'node:net'
+import { TLSSocket } from 'node:tls'
+
 const HEADER_BYTES = 5
 const AUTHENTICATION = 'R'.charCodeAt(0)
 const SASL = 10
@@ -9,6 +13,14 @@ const MESSAGE_BYTES_MAX = 10_000
 export class ChannelBindingFilter {
   private held = Buffer.alloc(0)
   private isOver = false
+  private awaitsChoice = false
+
+  /** Whether the client answers the shortened offer with "I support channel binding", which the server rejects as an attack. */
+  isRejected(fromClient: Buffer): boolean {
+    if (!this.awaitsChoice) return false
+    this.awaitsChoice = false
+    return /^p.{4}SCRAM-SHA-256.{5}y,/s.test(fromClient.toString('latin1'))
+  }
 
   /** What is to be sent of these bytes, and of those that were held back before. */
   pass(bytes: Buffer): Buffer {
@@ -22,6 +34,7 @@ export class ChannelBindingFilter {
       const message = this.held.subarray(0, length)
       this.held = this.held.subarray(length)
       this.isOver = message[0] === AUTHENTICATION
+      this.awaitsChoice = this.isOver && message.includes(BINDING)
       ready.push(this.isOver ? withoutBinding(message) : message)
     }
     if (this.isOver) ready.push(this.held)
@@ -37,4 +50,10 @@ function withoutBinding(message: Buffer): Buffer {
   const head = Buffer.from(message.subarray(0, 9))
   head.writeInt32BE(8 + body.length, 1)
   return Buffer.concat([head, body])
+}
+
+/** Channel binding works through the proxy if the client sees the server's own certificate. */
+export function canBindThrough(client: Socket, server: Socket, cert: Buffer | undefined): boolean {
+  if (!cert || !(client instanceof TLSSocket && server instanceof TLSSocket)) return false
+  return server.getPeerCertificate().fingerprint256 === new X509Certificate(cert).fingerprint256
 }

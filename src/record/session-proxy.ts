@@ -3,18 +3,13 @@ import { createServer, type Server, type Socket } from 'node:net'
 import { TLSSocket } from 'node:tls'
 import { ConnectFailure } from '../targets/postgres-protocol/connection/connect-failure.js'
 import { ALPN } from '../targets/postgres-protocol/connection/tls-options.js'
-import {
-  encryptionOf,
-  openTransport,
-  type Transport,
-} from '../targets/postgres-protocol/connection/transport.js'
 import type { ConnectionSettings } from '../targets/postgres-protocol/settings/connection-settings.js'
 import { bytesOf, noServer } from '../wire/server/messages.js'
-import { ChannelBindingFilter } from './channel-binding.js'
+import { ChannelBindingFilter, canBindThrough } from './channel-binding.js'
 import { relay } from './relay.js'
 import { readOpening, startupParameters } from './startup.js'
+import { connectUpstream, listHosts, type Upstream } from './upstream.js'
 
-const CONNECT_TIMEOUT_MS = 10_000
 const CANCEL_HEADER_BYTES = 8
 
 /** Sees what passes between one client and the server, after it was forwarded. */
@@ -29,10 +24,13 @@ export interface Onlooker {
 }
 
 export interface ProxyOptions {
-  /** The servers of the URL. The first that can be reached is used. */
+  /** The servers of the URL. The first reachable one that matches target_session_attrs is used. */
   readonly endpoints: readonly ConnectionSettings[]
   /** Called for each session, with the parameters of its startup message. */
-  readonly follow: (startup: Readonly<Record<string, string>>) => Onlooker
+  readonly follow: (
+    startup: Readonly<Record<string, string>>,
+    server: ConnectionSettings,
+  ) => Onlooker
   /** Sessions wait for this before they are forwarded. */
   readonly ready?: Promise<unknown>
   /** Gets a sentence for the user. */
@@ -41,15 +39,14 @@ export interface ProxyOptions {
   readonly certificate?: { readonly cert: Buffer; readonly key: Buffer }
 }
 
-interface Reached extends Transport {
-  readonly endpoint: ConnectionSettings
-}
-
 /** Stands between clients and a server, and forwards all bytes. An onlooker for each session sees them. */
 export class SessionProxy {
   private readonly clients = new Set<Socket>()
   private readonly sessions = new Map<Onlooker, ConnectionSettings>()
   private readonly listener: Server
+  /** Clients, by address and user, whose TLS login failed on channel binding. libpq retries them without TLS. */
+  private readonly downgrading = new Set<string>()
+  private readonly warnings = new Set<string>()
 
   private constructor(private readonly options: ProxyOptions) {
     const asTheyCome = { allowHalfOpen: true, pauseOnConnect: true, noDelay: true }
@@ -136,18 +133,35 @@ export class SessionProxy {
 
   private async begin(client: Socket, packet: Buffer): Promise<void> {
     await this.options.ready
+    const startup = startupParameters(packet)
+    const login = `${client.remoteAddress} ${startup.user}`
+    const isPlain = !(client instanceof TLSSocket)
+    if (isPlain && this.downgrading.has(login)) return this.reject(client, NO_FALLBACK)
     const server = await this.reached(client)
     if (!server) return
-    const onlooker = this.options.follow(startupParameters(packet))
+    if (isPlain && this.options.certificate) this.warnOnce(PLAIN_DESPITE_CERTIFICATE)
+    else if (isPlain && server.isTls) this.warnOnce(PLAIN_WITHOUT_CERTIFICATE)
+    else if (!isPlain && !server.isTls) this.warnOnce(PLAIN_UPSTREAM)
+    const onlooker = this.options.follow(startup, server.endpoint)
     this.sessions.set(onlooker, server.endpoint)
-    this.follow(client, server, onlooker)
+    this.follow(client, server, { onlooker, login })
     server.socket.write(packet)
   }
 
+  private warnOnce(warning: string): void {
+    if (!this.warnings.has(warning)) this.options.say(`warning: ${warning}`)
+    this.warnings.add(warning)
+  }
+
+  private reject(client: Socket, reason: string): void {
+    this.warnOnce(reason)
+    client.resume().end(bytesOf(noServer(`goldeneye: ${reason}`)))
+  }
+
   /** The client is told when there is no server, as a server would tell it. */
-  private async reached(client: Socket): Promise<Reached | undefined> {
+  private async reached(client: Socket): Promise<Upstream | undefined> {
     try {
-      const server = await firstReached(this.options.endpoints)
+      const server = await connectUpstream(this.options.endpoints)
       if (!client.destroyed) return server
       server.socket.destroy()
     } catch (error) {
@@ -158,15 +172,27 @@ export class SessionProxy {
     return undefined
   }
 
-  private follow(client: Socket, server: Reached, onlooker: Onlooker): void {
-    const binding = server.isTls ? new ChannelBindingFilter() : undefined
+  private follow(
+    client: Socket,
+    server: Upstream,
+    { onlooker, login }: { readonly onlooker: Onlooker; readonly login: string },
+  ): void {
+    const canBind = canBindThrough(client, server.socket, this.options.certificate?.cert)
+    const binding = server.isTls && !canBind ? new ChannelBindingFilter() : undefined
     server.socket.setNoDelay(true)
     this.noteEnd(client, server.socket, onlooker)
     relay(server.socket, client, {
       look: (bytes) => onlooker.server(bytes),
       ...(binding && { pass: (bytes) => binding.pass(bytes) }),
     })
-    relay(client, server.socket, { look: (bytes) => onlooker.client(bytes) })
+    const look = (bytes: Buffer) => {
+      onlooker.client(bytes)
+      if (!binding?.isRejected(bytes)) return
+      this.downgrading.add(login)
+      this.reject(client, NO_BINDING)
+      server.socket.destroy()
+    }
+    relay(client, server.socket, { look })
   }
 
   /** What the server still answers after the client has left is seen, too. */
@@ -188,8 +214,13 @@ export class SessionProxy {
   private async cancel(client: Socket, packet: Buffer): Promise<void> {
     const key = packet.toString('hex', CANCEL_HEADER_BYTES)
     const [onlooker, endpoint] = [...this.sessions].find(([session]) => session.key === key) ?? []
-    const endpoints = endpoint ? [endpoint] : this.options.endpoints
-    const { socket } = await firstReached(endpoints)
+    const endpoints = endpoint ? [endpoint] : listHosts(this.options.endpoints)
+    // libpq sends the request unencrypted, and some servers count an encrypted one as a failed login.
+    const keepsTls = (host: ConnectionSettings) =>
+      client instanceof TLSSocket || host.sslNegotiation === 'direct'
+    const { socket } = await connectUpstream(
+      endpoints.map((host) => (keepsTls(host) ? host : { ...host, sslMode: 'disable' })),
+    )
     onlooker?.cancelled()
     const ignore = () => undefined
     relay(socket, client, { look: ignore })
@@ -201,20 +232,16 @@ export class SessionProxy {
 const WITHOUT_CERTIFICATE =
   'wants TLS, which the proxy has only with --cert and --key; or let it connect with sslmode=disable'
 
-/** Connects to the first server that can be reached. Throws ConnectFailure. */
-export async function firstReached(endpoints: readonly ConnectionSettings[]): Promise<Reached> {
-  let failure: unknown
-  for (const endpoint of endpoints) {
-    try {
-      const timeoutMs = endpoint.connectTimeoutMs ?? CONNECT_TIMEOUT_MS
-      return { ...(await openTransport(endpoint, encryptionOf(endpoint), timeoutMs)), endpoint }
-    } catch (error) {
-      if (!(error instanceof ConnectFailure)) throw error
-      failure ??= error
-    }
-  }
-  throw failure
-}
+const BINDING_REMEDY =
+  "connect with channel_binding=disable (PGCHANNELBINDING=disable), or give --cert and --key the server's own certificate"
+const NO_BINDING = `SCRAM channel binding fails through the proxy: ${BINDING_REMEDY}`
+const NO_FALLBACK = `rejected an unencrypted connection after a failed TLS login: ${BINDING_REMEDY}`
+const PLAIN_DESPITE_CERTIFICATE =
+  'a client connected unencrypted although the proxy offers TLS; set sslmode=require on the client'
+const PLAIN_WITHOUT_CERTIFICATE =
+  'the server uses TLS, but clients reach the proxy unencrypted; offer TLS with --cert and --key'
+const PLAIN_UPSTREAM =
+  'a client uses TLS, but the proxy reaches the server unencrypted; add sslmode=require to --to'
 
 async function encrypted(
   socket: Socket,

@@ -1,11 +1,7 @@
-import type {
-  ClientLine,
-  StatementLine,
-  TracedParameter,
-  TraceLine,
-} from '../cases/import/trace/trace-lines.js'
+import type { ClientLine, StatementLine, TraceLine } from '../cases/import/trace/trace-lines.js'
 import { withoutPasswords } from '../model/secret.js'
 import { withoutSecrets } from '../sql/secrets.js'
+import { maskSecretParameters } from './secret-parameters.js'
 
 export interface LoggedText {
   readonly n: number
@@ -62,7 +58,7 @@ export class TraceLog {
     this.statements += 1
     this.order += 1
     const sql = withoutSecrets(text.sql)
-    const params = text.params?.map(safeParameter)
+    const params = text.params && maskSecretParameters(text.sql, text.params)
     const { statements: n, order } = this
     const logged = { n, sql, timeUs: this.nowUs(), order, isAnswered: false }
     const numbered = { kind: 'sql', session, n, ts_us: logged.timeUs } as const
@@ -101,8 +97,3 @@ type MoreOfText =
   | { readonly copy: { readonly text: string } | { readonly hex: string } }
   | { readonly abandoned: true }
   | { readonly left_out: string }
-
-function safeParameter(parameter: TracedParameter): TracedParameter {
-  const { text } = parameter
-  return typeof text === 'string' ? { ...parameter, text: withoutPasswords(text) } : parameter
-}

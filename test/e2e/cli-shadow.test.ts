@@ -83,6 +83,8 @@ test('a candidate that is not there, and one that is the server itself', async (
   const same = await shadow('--compare', to)
   expect(same.stderr).toContain('--compare is the database of --to')
   expect(same.code).toBe(2)
+  const alias = await shadow('--compare', `postgres://app@localhost:${port}/alias`)
+  expect(alias.stderr).toContain('--compare is the database of --to')
   // It listens first, so that applications are not refused while the tables are compared.
   const taken = await shadow('--compare', to, '--listen', `${port}`)
   expect(taken.stderr).toContain('another program listens')
@@ -104,7 +106,7 @@ test('other rows are found, also after a client has left', async () => {
   running.kill('SIGINT')
   const { stdout } = await running.ended
   expect(stdout).toContain('1 finding after 1 case')
-  expect(stdout).toContain("today's server is wrong, or has other ones")
+  expect(stdout).toContain('compare the column types, triggers and rows of the two servers')
 })
 
 test('a candidate that is away in the end is not waited for', async () => {

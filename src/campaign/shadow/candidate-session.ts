@@ -1,9 +1,10 @@
 import type { Socket } from 'node:net'
+import { setImmediate } from 'node:timers/promises'
 import { TLSSocket } from 'node:tls'
 import type { TransactionStatus } from '../../model/outcome.js'
+import { requestCancel } from '../../targets/postgres-protocol/connection/cancel.js'
 import { connectEndpoint } from '../../targets/postgres-protocol/connection/connect.js'
 import type { CancelKey } from '../../targets/postgres-protocol/connection/log-in.js'
-import { requestCancel } from '../../targets/postgres-protocol/pg-link.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { KEPT_BYTES_MAX } from './exchange.js'
 import { Talk } from './talk.js'
@@ -85,7 +86,9 @@ export class CandidateSession {
 
   private async giveUp(timeoutMs: number): Promise<void> {
     const { waiting } = this
-    if (!waiting) return
+    // If this process was starved of CPU, the answer may already be in the socket.
+    await setImmediate()
+    if (!waiting || this.waiting !== waiting) return
     waiting.late = `no answer in ${timeoutMs} ms`
     if (this.key) await requestCancel(this.settings, this.key, this.socket instanceof TLSSocket)
     setTimeout(() => {

@@ -11,6 +11,7 @@ import { askedIn } from './read-exchange.js'
 import { hasFailed, isDiskFull } from './same-answer.js'
 import type { ShadowedSession } from './shadowed-session.js'
 import type { Ask } from './user-tables.js'
+import { locateCopy } from './write-guard.js'
 
 export interface CandidateOptions {
   /** With the database that is the copy of `copied`. Others have the same names there. */
@@ -30,6 +31,8 @@ export interface CandidateOptions {
 }
 
 const RETRY_MS = 500
+/** Attempts after the traffic has ended. A single timeout may only mean that this process got no CPU. */
+const LAST_ATTEMPTS = 3
 const ENDED = { kind: 'lost', detail: 'the comparison was ended' } as const
 const SLOW_MS = 300
 const INSERT_MS_MAX = 1_000
@@ -111,21 +114,23 @@ export class Candidate {
       // A part may have been committed.
       if (/\bcommit\b/i.test(exchange.texts.join())) doubts.add(LOST, exchange.texts)
       session.drop()
-      if (!(await this.waited())) return ENDED
+      if (!(await this.waited(attempt))) return ENDED
     }
   }
 
   /** False when it is not waited for any more. */
-  private async waited(): Promise<boolean> {
+  private async waited(attempt: number): Promise<boolean> {
     const { over, gone } = this.options
-    this.isGivenUp ||= over.aborted || gone.aborted
+    this.isGivenUp ||= over.aborted || (gone.aborted && attempt >= LAST_ATTEMPTS)
     if (!this.isGivenUp) await pause(RETRY_MS)
     return !this.isGivenUp
   }
 
   private async numbered(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
     const { answer, texts } = exchange
-    if (!answer || !texts.some(GeneratedKeys.isIn)) return this.send(session, exchange)
+    // Sequences are set through a connection to the database of --compare only.
+    const isThere = session.database === this.options.copied
+    if (!answer || !isThere || !texts.some(GeneratedKeys.isIn)) return this.send(session, exchange)
     // Its sequences can only be set while it is there.
     await this.connected(session)
     const before = this.inserting
@@ -188,10 +193,8 @@ export class Candidate {
   private async connected(session: ShadowedSession): Promise<CandidateSession | undefined> {
     if (session.connection?.isOpen) return session.connection
     const { copied, timeoutMs, over, say, nowMs } = this.options
-    const { database = copied } = session
-    const candidate =
-      database === copied ? this.options.candidate : { ...this.options.candidate, database }
-    while (!over.aborted && !this.isGivenUp) {
+    const candidate = locateCopy(this.options.candidate, copied, session.database)
+    for (let attempt = 1; !over.aborted && !this.isGivenUp; attempt += 1) {
       try {
         const connection = await CandidateSession.open(candidate, session.startup)
         this.isBack()
@@ -214,7 +217,7 @@ export class Candidate {
         }
         if (this.awaySinceMs === undefined) say(`it takes no connection: ${error.message}`)
         this.awaySinceMs ??= nowMs()
-        await this.waited()
+        await this.waited(attempt)
       }
     }
     return undefined

@@ -1,32 +1,4 @@
-import { identifierName } from '../../sql/identifiers.js'
-import { significantTokens } from '../../sql/lexer.js'
-import { splitStatements } from '../../sql/split.js'
-import { isRead } from '../../sql/statement-kind.js'
-
-const NAME = String.raw`((?:"(?:[^"]|"")+"|[\w$]+)(?:\s*\.\s*(?:"(?:[^"]|"")+"|[\w$]+))*)`
-const WRITES = new RegExp(
-  String.raw`\b(?:insert\s+into|update|delete\s+from|merge\s+into|copy|truncate(?:\s+table)?|(?:create|alter|drop)\s+(?:\w+\s+)*?table)\s+(?:only\s+|if\s+(?:not\s+)?exists\s+)*${NAME}`,
-  'gi',
-)
-
-/** Statements that change no table. */
-const HARMLESS =
-  /^\s*(?:begin|start|commit|end|rollback|abort|set|reset|show|savepoint|release|discard|deallocate|prepare|listen|unlisten|close|fetch|declare|explain)\b/i
-
-const COPIES_OUT = /^\s*copy\s[^;(]+(?:\([^;()]*\))?\s*to\s+stdout\b[^;]*;?\s*$/i
-
-/** The tables that a statement changes; undefined where its text does not tell. */
-export function tablesChanged(sql: string): readonly string[] | undefined {
-  if (COPIES_OUT.test(sql)) return []
-  const names = [...sql.matchAll(WRITES)].map(([, name = '']) => lastPart(name))
-  if (names.length > 0) return names
-  const isHarmless = splitStatements(sql).every(({ text }) => HARMLESS.test(text) || isRead(text))
-  return isHarmless ? [] : undefined
-}
-
-function lastPart(name: string): string {
-  return identifierName(name.slice(name.lastIndexOf('.') + 1).trim()).toLowerCase()
-}
+import { listNames, tablesChanged } from './written-tables.js'
 
 /** Why the candidate may have other rows than today's server. A difference in a doubtful table proves nothing by itself. */
 export class Doubts {
@@ -35,10 +7,13 @@ export class Doubts {
 
   /** For what these statements change, or for everything without them. */
   add(because: string, texts?: readonly string[]): void {
-    const changed = texts?.map(tablesChanged) ?? [undefined]
-    if (changed.includes(undefined)) this.aboutAll ??= because
-    for (const name of changed.flatMap((names) => names ?? []))
-      if (!this.byTable.has(name)) this.byTable.set(name, because)
+    for (const names of texts?.map(tablesChanged) ?? [undefined]) this.addTables(names, because)
+  }
+
+  /** `names` is undefined for all tables. */
+  addTables(names: readonly string[] | undefined, because: string): void {
+    if (!names) this.aboutAll ??= because
+    for (const name of names ?? []) if (!this.byTable.has(name)) this.byTable.set(name, because)
   }
 
   addTable(name: string, because: string): void {
@@ -46,11 +21,14 @@ export class Doubts {
   }
 
   about(sql: string): string | undefined {
-    if (this.aboutAll !== undefined) return this.aboutAll
-    if (this.byTable.size === 0) return undefined
-    for (const { text, kind } of significantTokens(sql)) {
-      if (kind !== 'word' && kind !== 'quoted-identifier') continue
-      const because = this.byTable.get(identifierName(text).toLowerCase())
+    return this.aboutTables(listNames(sql))
+  }
+
+  /** `names` is undefined for all tables. */
+  aboutTables(names: Iterable<string> | undefined): string | undefined {
+    if (!names || this.aboutAll !== undefined) return this.any
+    for (const name of names) {
+      const because = this.byTable.get(name)
       if (because !== undefined) return because
     }
     return undefined

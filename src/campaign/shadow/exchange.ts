@@ -1,7 +1,9 @@
 import type { TransactionStatus } from '../../model/outcome.js'
 import { leavesSessionState } from '../../sql/session-state.js'
 import { isRead } from '../../sql/statement-kind.js'
-import { tablesChanged } from './doubts.js'
+import { readFrontendMessage } from '../../wire/server/frontend-message.js'
+import { ProtocolError } from '../../wire/server/protocol-error.js'
+import { tablesChanged } from './written-tables.js'
 
 /** What an application has sent from one moment of rest to the next, and what today's server has answered. */
 export interface Exchange {
@@ -61,29 +63,70 @@ export function forget(body: Buffer, ...[statements, portals]: Map<string, unkno
   known?.delete(body.toString('utf8', 1, body.length - 1))
 }
 
+/** One execution of a text. */
+export interface Execution {
+  readonly sql: string
+  /** The parameters that may be keys, as text. The others are empty. */
+  readonly values: readonly string[]
+  /** Its transaction was still open when production answered. */
+  readonly keepsLocks?: boolean
+}
+
 /** The prepared statements and portals of a session. */
 export class PreparedTexts {
   private readonly statements = new Map<string, string>()
-  private readonly portals = new Map<string, string>()
+  private readonly portals = new Map<string, Execution>()
 
-  /** The texts that a request executes, or only prepares where it executes none. */
-  read(request: Buffer): readonly string[] {
-    const executed: string[] = []
+  /** Names are also looked up in `base`, which is never changed. */
+  constructor(private readonly base?: PreparedTexts) {}
+
+  /** `texts` are those that a request executes, or those that it prepares if it executes none. */
+  read(request: Buffer): {
+    readonly texts: readonly string[]
+    readonly executions: readonly Execution[]
+  } {
+    const executions: Execution[] = []
     const parsed: string[] = []
     for (const { type, body } of messagesIn(request)) {
-      if (type === 'Q') executed.push(body.toString('utf8', 0, body.length - 1))
+      if (type === 'Q')
+        executions.push({ sql: body.toString('utf8', 0, body.length - 1), values: [] })
       else if (type === 'P') {
         const [name, sql] = twoTexts(body)
         this.statements.set(name, sql)
         parsed.push(sql)
       } else if (type === 'B') {
         const [portal, name] = twoTexts(body)
-        this.portals.set(portal, this.statements.get(name) ?? '')
+        const sql = this.statements.get(name) ?? this.base?.statements.get(name) ?? ''
+        this.portals.set(portal, { sql, values: readKeyValues(body) })
       } else if (type === 'C') forget(body, this.statements, this.portals)
-      else if (type === 'E')
-        executed.push(this.portals.get(body.toString('utf8', 0, body.indexOf(0))) ?? '')
+      else if (type === 'E') {
+        const name = body.toString('utf8', 0, body.indexOf(0))
+        executions.push(
+          this.portals.get(name) ?? this.base?.portals.get(name) ?? { sql: '', values: [] },
+        )
+      }
     }
-    return executed.length > 0 ? executed : parsed
+    return { texts: executions.length > 0 ? executions.map(({ sql }) => sql) : parsed, executions }
+  }
+}
+
+/** The length of a UUID. */
+const KEY_BYTES_MAX = 36
+
+function readKeyValues(body: Buffer): readonly string[] {
+  try {
+    const bind = readFrontendMessage({ type: 'B', body })
+    if (bind.kind !== 'bind') return []
+    return bind.parameters.map((value, at) => {
+      if (!value || value.length > KEY_BYTES_MAX) return ''
+      if ((bind.parameterFormats[at] ?? bind.parameterFormats[0]) !== 1) return value.toString()
+      // No text begins with a zero byte.
+      const isInteger = value[0] === 0 && [2, 4, 8].includes(value.length)
+      return isInteger ? BigInt(`0x${value.toString('hex')}`).toString() : ''
+    })
+  } catch (error) {
+    if (error instanceof ProtocolError) return []
+    throw error
   }
 }
 
@@ -95,7 +138,13 @@ const SETS = /^\s*select\s+(?:pg_catalog\.)?set_config\b/i
 
 /** Whether it changes nothing, so that its place among other reads does not matter. */
 export function onlyReads({ texts }: Pick<Exchange, 'texts'>): boolean {
-  return texts.every((sql) => isRead(sql) && !LOCKS_OR_CALLS.test(sql) && !SETS.test(sql))
+  return texts.every(
+    (sql) =>
+      isRead(sql) &&
+      tablesChanged(sql)?.length === 0 &&
+      !LOCKS_OR_CALLS.test(sql) &&
+      !SETS.test(sql),
+  )
 }
 
 const ABOUT_SERVER =

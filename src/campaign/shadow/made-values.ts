@@ -3,10 +3,11 @@ import { nameOf, placedTokens } from '../../judge/determined/query-tokens.js'
 import type { Outcome, Row, Rows } from '../../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
-import { type Doubts, tablesChanged } from './doubts.js'
+import type { Doubts } from './doubts.js'
 import { isUnstable, madeColumns, type TableColumn } from './made-columns.js'
 import { OIDS_OF_USERS } from './same-answer.js'
 import { type Ask, OF_USERS } from './user-tables.js'
+import { tablesChanged } from './written-tables.js'
 
 export const MADE = 'each server has stored its own clock, random values or numbers'
 const RETURNING = /^\s*(?:insert\s+into|update)\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\s\S]*\breturning\b/i
@@ -60,6 +61,13 @@ export class MadeValues {
           this.stored.set(table, (this.stored.get(table) ?? new Set()).add(name.toLowerCase()))
       }
     }
+  }
+
+  /** Call for a table that a function or trigger writes: any of its generated defaults may have been used. */
+  async noteDefaults(table: string): Promise<void> {
+    for (const { name, made } of await this.columnsOf(table))
+      if (made)
+        this.stored.set(table, (this.stored.get(table) ?? new Set()).add(name.toLowerCase()))
   }
 
   /** The text with those of its views, and the columns of its tables that cannot be compared in its answer. */

@@ -5,10 +5,11 @@ export interface Turn {
   readonly sentAt: number
   readonly answeredAt: number
   readonly onlyReads: boolean
+  /** It ends a transaction or releases a lock in another way. */
+  readonly unlocks?: boolean
   /** What it keeps in memory. */
   readonly bytes?: number
-  /** `isAhead`: something that was done before it on today's server is still under way, or waits. */
-  readonly run: (isAhead: boolean) => Promise<void>
+  readonly run: () => Promise<void>
 }
 
 interface Numbered {
@@ -61,18 +62,24 @@ export class Order {
     this.look()
   }
 
+  get isIdle(): boolean {
+    return this.count + this.running.size === 0
+  }
+
   /** Resolves when there is room for more; with `isAll` when everything is done. */
   async room(isAll = false): Promise<void> {
     const isFull = () => this.count > WAITING_MAX || this.bytes > WAITING_BYTES_MAX
-    while (isAll ? this.count + this.running.size > 0 : isFull())
+    while (isAll ? !this.isIdle : isFull())
       await new Promise<void>((resolve) => this.listeners.push(resolve))
   }
 
   private look(): void {
     clearTimeout(this.timer)
     for (;;) {
-      const next = this.firstFree()
-      if (!next) break
+      const first = this.firstFree()
+      if (!first) break
+      const next =
+        (this.msUntil(first) > BEGUN_MS && this.firstFree((turn) => this.mayUnblock(turn))) || first
       const waitMs = this.msUntil(next)
       if (waitMs > 0) {
         this.timer = setTimeout(() => this.look(), waitMs)
@@ -85,12 +92,25 @@ export class Order {
   }
 
   /** The first turn of a session that does nothing now. */
-  private firstFree(): Numbered | undefined {
+  private firstFree(accepts = (_: Turn) => true): Numbered | undefined {
     let first: Numbered | undefined
     for (const [session, [next]] of this.waiting)
-      if (next && !this.running.has(session) && next.number < (first?.number ?? Infinity))
+      if (
+        next &&
+        !this.running.has(session) &&
+        next.number < (first?.number ?? Infinity) &&
+        accepts(next.turn)
+      )
         first = next
     return first
+  }
+
+  /** Production may answer a statement that waited for a lock before it answers the COMMIT that released the lock. */
+  private mayUnblock(turn: Turn): boolean {
+    return (
+      turn.unlocks === true &&
+      [...this.running.values()].some((other) => !isBefore(other.turn, turn))
+    )
   }
 
   private take({ session, bytes = 0 }: Turn): void {
@@ -117,20 +137,17 @@ export class Order {
       if (this.isHeld()) other.startedMs = now + STUCK_MS
       if (this.passes(next, other.turn.session)) return other.startedMs + STUCK_MS - now
       if (turn.onlyReads && other.turn.onlyReads) return 0
-      const msMax = isBefore(other.turn, turn) && !other.turn.onlyReads ? STUCK_MS : BEGUN_MS
+      // Writes keep their order even if they overlapped: otherwise they could take row locks in a different order.
+      const mustWait = isBefore(other.turn, turn) || !(turn.unlocks || turn.onlyReads)
+      const msMax = mustWait && !other.turn.onlyReads ? STUCK_MS : BEGUN_MS
       return other.startedMs + msMax - now
     })
     return Math.ceil(Math.max(0, ...waits))
   }
 
-  private start(next: Numbered): void {
-    const { turn } = next
-    const isAhead = [...this.running.values()].some(
-      ({ turn: other }) =>
-        (!other.onlyReads && isBefore(other, turn)) || this.passes(next, other.session),
-    )
+  private start({ turn }: Numbered): void {
     this.running.set(turn.session, { turn, startedMs: this.nowMs() })
-    void turn.run(isAhead).finally(() => {
+    void turn.run().finally(() => {
       this.running.delete(turn.session)
       this.look()
     })

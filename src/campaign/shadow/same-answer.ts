@@ -37,6 +37,17 @@ export function lacksReferredRow(answer: Buffer): boolean {
   return failureIn(answer) === '23503'
 }
 
+/** Whether it failed on a key, a lock or a write conflict, which depend on other transactions. */
+export function hasConflict(answer: Buffer): boolean {
+  const sqlstate = failureIn(answer)
+  if (sqlstate === undefined) return false
+  // Servers built on DuckDB often give no specific SQLSTATE.
+  return (
+    /^(?:40|55P03|23(?:000|503|505|P01))/.test(sqlstate) ||
+    /conflict/i.test(answer.toString('latin1'))
+  )
+}
+
 /** Cancelled, a deadlock, a lock that was not free, or a server that is full or stops: nothing that the statement is to blame for. */
 const FROM_OUTSIDE = /^(?:40|53|55P03|57)/
 

@@ -4,7 +4,7 @@ import type { Investigation } from '../../findings/investigate/investigate.js'
 import { mayLeaveOtherRows } from '../../findings/masks/mask-difference.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import { type CaseId, type Plan, planOfStatements } from '../../model/plan.js'
-import type { Statement } from '../../model/statement.js'
+import { type Statement, statement as toStatement } from '../../model/statement.js'
 import type { TargetFacts } from '../../model/target.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
@@ -16,6 +16,7 @@ import type { Totals } from '../windows/totals.js'
 import type { Doubts } from './doubts.js'
 import { isAboutServer } from './exchange.js'
 import { MADE, type MadeValues, usesMade, withoutMade } from './made-values.js'
+import type { TableComparison } from './table-contents.js'
 import { type Ask, type CopiedCase, caseWithTables, type UserTable } from './user-tables.js'
 
 export interface ShadowPlace {
@@ -57,8 +58,8 @@ interface Form {
   count: number
   /** The finding that it has shown with copies of the tables. */
   id?: string
-  /** While one of them is tried again: how many others came. */
-  meanwhile?: number
+  /** The others that arrive while one of them is tried again. */
+  meanwhile?: Difference[]
 }
 
 /** Differences that wait are of different forms, so these are very many. */
@@ -76,6 +77,8 @@ export class ShadowFindings {
   private shownId: string | undefined
   /** How many copies of tables are being read. Meanwhile nothing may change them. */
   copying = 0
+  /** By reason: the number of results that differed and were excused. */
+  readonly excused = new Map<string, number>()
   private working: Promise<void> | undefined
 
   constructor(private readonly place: ShadowPlace) {
@@ -135,6 +138,27 @@ export class ShadowFindings {
       doubts.add('an earlier statement has changed something else there', [sql])
   }
 
+  reportTable({
+    table,
+    sql,
+    production,
+    candidate,
+  }: Extract<TableComparison, { kind: 'different' }>): void {
+    const { sides, from, totals } = this.place
+    const evidence = this.evidenceOf({
+      statement: toStatement(sql),
+      today: { outcomes: [production], status: 'I' },
+      candidate: { outcomes: [{ ...production, rows: candidate.rows }], status: 'I' },
+    })
+    const trial = judged(evidence, sides, this.oracles)
+    this.findings.reportAsSeen(
+      trial,
+      from,
+      `at a quiet point; table ${table.name} has different contents after the same writes`,
+    )
+    for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+  }
+
   /** Resolves when all differences were looked into. */
   async end(): Promise<void> {
     await this.working
@@ -171,12 +195,14 @@ export class ShadowFindings {
     const isDue = difference.doubt === undefined || Number.isInteger(Math.log10(form.count))
     if (form.id !== undefined) this.count(form)
     else if (difference.doubt === undefined && this.findings.recognises(trial, from)) return
-    else if (form.meanwhile !== undefined) form.meanwhile += 1
-    else if (!isDue) this.conclude(difference, 'it does not show with copies of the tables')
+    else if (form.meanwhile !== undefined) {
+      if (form.meanwhile.length < WAITING_MAX) form.meanwhile.push(difference)
+      else this.conclude(difference, 'too many others waited to be tried again')
+    } else if (!isDue) this.conclude(difference, 'it does not show with copies of the tables')
     else if (this.waiting.length >= WAITING_MAX)
       this.conclude(difference, 'too many others waited to be tried again')
     else {
-      form.meanwhile = 0
+      form.meanwhile = []
       // Now, because the next statement may change the tables.
       this.copying += 1
       const copied = await this.caseOf(trial)
@@ -187,11 +213,11 @@ export class ShadowFindings {
   }
 
   private count({ id }: Form): void {
-    if (id === undefined) this.ignore('one of the same form was being tried again')
-    else if (id !== ACCEPTED) this.place.log.again(id)
+    if (id !== undefined && id !== ACCEPTED) this.place.log.again(id)
   }
 
-  private ignore(because: string): void {
+  private excuse(because: string): void {
+    this.excused.set(because, (this.excused.get(because) ?? 0) + 1)
     const ignored = [{ what: 'a difference', because }]
     this.place.totals.addVerdict('differential', { kind: 'agree', ignored })
   }
@@ -208,7 +234,11 @@ export class ShadowFindings {
     for (let next = this.waiting[0]; next; next = this.waiting[0]) {
       await this.lookInto(next)
       const { form } = next
-      for (; form.meanwhile; form.meanwhile -= 1) this.count(form)
+      for (const other of form.meanwhile ?? []) {
+        if (form.id === undefined)
+          this.conclude(other, 'it does not show with copies of the tables')
+        else this.count(form)
+      }
       form.meanwhile = undefined
       this.waiting.shift()
     }
@@ -218,7 +248,7 @@ export class ShadowFindings {
   /** What does not show again counts, unless the candidate may have had other rows. */
   private conclude(difference: Difference, because: string): void {
     if (difference.doubt === undefined) this.reportSeen(difference, because)
-    else this.ignore(difference.doubt)
+    else this.excuse(difference.doubt)
   }
 
   private async lookInto(difference: Difference): Promise<void> {
@@ -235,8 +265,8 @@ export class ShadowFindings {
     const right = again?.evidence.reference.target.name
     this.conclude(
       difference,
-      again && this.isFaultOfToday(difference, again)
-        ? `${right} answers as the candidate does with its rows: today's server is wrong, or has other ones`
+      again && this.isExplainedByTables(difference, again)
+        ? `${right} returns the candidate's result for the candidate's tables: compare the column types, triggers and rows of the two servers`
         : 'it does not show with copies of the tables',
     )
   }
@@ -265,7 +295,7 @@ export class ShadowFindings {
   }
 
   /** Whether what is right there, with the same rows, is what the candidate has said. */
-  private isFaultOfToday({ trial }: Difference, again: Trial): boolean {
+  private isExplainedByTables({ trial }: Difference, again: Trial): boolean {
     const right = again.evidence.reference
     const last = right.records.at(-1)
     if (!last) return false

@@ -2,25 +2,37 @@ import type { Outcome, TransactionStatus } from '../../model/outcome.js'
 import type { TrafficEvent, TrafficPlace } from '../../record/traffic/format.js'
 import { readTraffic } from '../../record/traffic/reader.js'
 import { Candidate, type CandidateOptions, LOST } from './candidate.js'
-import { type CandidateAnswer, TERMINATE } from './candidate-session.js'
+import type { CandidateAnswer } from './candidate-session.js'
+import { Capture, type Captured } from './capture.js'
 import {
   changesNoTable,
   type Exchange,
-  KEPT_BYTES_MAX,
   namesSomething,
   onlyReads,
   preparationIn,
 } from './exchange.js'
 import { Order } from './order.js'
+import { Overlaps } from './overlaps.js'
+import { RACED, type Races } from './races.js'
 import { readOr } from './read-exchange.js'
-import { hasFailed, isBrokenOff, isSameAnswer, lacksReferredRow } from './same-answer.js'
+import {
+  hasConflict,
+  hasFailed,
+  isBrokenOff,
+  isSameAnswer,
+  lacksReferredRow,
+} from './same-answer.js'
 import { ShadowFindings, type ShadowPlace } from './shadow-findings.js'
-import { type OpenExchange, ShadowedSession } from './shadowed-session.js'
+import { ShadowedSession } from './shadowed-session.js'
 import type { Speeds } from './speeds.js'
-import { Talk } from './talk.js'
+import { TableTracker, type TrackerOptions } from './table-tracker.js'
+import type { WriteGuard } from './write-guard.js'
 
-export interface ShadowOptions extends ShadowPlace, Omit<CandidateOptions, 'over'> {
+export interface ShadowOptions extends ShadowPlace, TrackerOptions, Omit<CandidateOptions, 'over'> {
   readonly traffic: TrafficPlace
+  /** Aborted when nothing more is written to the traffic. */
+  readonly disconnected: AbortSignal
+  readonly guard: WriteGuard
   readonly speeds: Speeds
   /** Only reads are sent, because somebody else keeps the data of the candidate up to date. */
   readonly isReadOnly: boolean
@@ -28,7 +40,25 @@ export interface ShadowOptions extends ShadowPlace, Omit<CandidateOptions, 'over
   readonly sample: number
   /** The clock of the traffic. */
   readonly nowUs: () => number
+  /** Prints a sentence immediately. */
+  readonly warn: (sentence: string) => void
   readonly tell: (statements: number) => void
+}
+
+/** What a comparison has left unverified. */
+export interface ShadowResult {
+  /** By reason: the number of results that differed and were excused. */
+  readonly excused: ReadonlyMap<string, number>
+  /** By reason: the number of statements that the write guard blocked, or that an unavailable candidate never received. */
+  readonly missed: ReadonlyMap<string, number>
+  /** Undefined if table contents were not compared. */
+  readonly tables:
+    | {
+        readonly written: number
+        readonly unverified: readonly string[]
+        readonly hasExcusedDifference: boolean
+      }
+    | undefined
 }
 
 /** From this delay on, reads are left out until the candidate has caught up. */
@@ -36,9 +66,9 @@ const BEHIND_US_MAX = 60_000_000
 const BESIDE_US = 1_000_000
 const TOO_FAR = 'the candidate was too far behind, and sessions were left out'
 const BROKEN_OFF = "today's server broke it off: cancelled, locked, full or stopped"
-const PASSED = 'the candidate has waited for something, and got changes in another order'
+const UNANSWERED = 'a connection ended before production answered'
 const ENDED = 'the comparison was ended before the candidate came to it'
-const RECENT_MAX = 10_000
+const UNLOCKS = /\brollback\b|_unlock/i
 const TOO_LARGE = 'the request is larger than 64 MiB, and was not sent'
 
 /** Sends to the candidate what applications send to today's server, and compares the answers. */
@@ -47,10 +77,13 @@ export class Shadow {
   private readonly order: Order
   private readonly findings: ShadowFindings
   private readonly candidate: Candidate
-  /** The last exchanges of all sessions, without their bytes. */
-  private readonly recent: OpenExchange[] = []
-  /** On the candidate. There, too, a statement may see a change that runs beside it, or not. */
-  private readonly changes = { begun: 0, done: 0, latestAt: 0 }
+  private readonly overlaps = new Overlaps()
+  private readonly tables: TableTracker
+  private readonly missed = new Map<string, number>()
+  /** Sessions whose traffic is missing at present. They may write to any table. */
+  private readonly unfollowed = new Set<number>()
+  /** After the stop, traffic is read only to validate the final table scan. */
+  private isStopped = false
   private at = 0
   private isBehind = false
 
@@ -60,6 +93,7 @@ export class Shadow {
       () => (this.candidate.isAway || this.findings.copying > 0) && !this.isOver,
     )
     this.findings = new ShadowFindings(options)
+    this.tables = new TableTracker(options, this.findings)
     this.candidate = new Candidate({ ...options, over: options.investigation.signal })
   }
 
@@ -68,150 +102,148 @@ export class Shadow {
   }
 
   /** Resolves when the traffic has ended and all of it was compared. */
-  async run(): Promise<void> {
-    const { totals, traffic, tell } = this.options
-    for await (const events of readTraffic(traffic, this.options.gone)) {
-      for (const event of events) this.see(event)
+  async run(): Promise<ShadowResult> {
+    const { totals, traffic, disconnected, tell } = this.options
+    const { quietPoints } = this.tables
+    await this.tables.loadCatalog()
+    for await (const events of readTraffic(traffic, disconnected)) {
+      if (this.order.isIdle && quietPoints?.isDue) await this.scanTables()
+      for (const event of events) {
+        if (event.kind === 'stop') await this.stop()
+        else if (event.kind === 'open' && !this.isStopped) await this.admit(this.open(event))
+        else this.see(event)
+      }
+      if (this.isStopped && !quietPoints?.isPending) break
       await this.order.room()
       tell(totals.statements)
     }
     await this.order.room(true)
     await this.findings.end()
     for (const session of this.sessions.values()) session.drop()
+    const tables = quietPoints && {
+      written: quietPoints.verified.size,
+      unverified: quietPoints.unverified,
+      hasExcusedDifference: this.tables.excused.size > 0,
+    }
+    return { excused: this.findings.excused, missed: this.missed, tables }
   }
 
-  private see({ kind, session: id, us, bytes }: TrafficEvent): void {
+  private async stop(): Promise<void> {
+    for (const [id, session] of this.sessions) this.inTurn(id, async () => session.drop())
+    this.isStopped = true
+    await this.order.room(true)
+    await this.scanTables()
+  }
+
+  private async scanTables(): Promise<void> {
+    if (this.isOver || this.unfollowed.size > 0) return
+    await this.tables.quietPoints?.start(this.overlaps.unanswered, this.isStopped)
+  }
+
+  private open({ session: id, bytes }: TrafficEvent): ShadowedSession {
+    const session = new ShadowedSession(bytes, new Capture(this.overlaps))
+    this.sessions.set(id, session)
+    return session
+  }
+
+  /** Only the first session of a database waits for a proof. */
+  private async admit(session: ShadowedSession): Promise<void> {
+    session.objection ??= await this.options.guard.findObjection(session)
+  }
+
+  private see(event: TrafficEvent): void {
+    const { kind, session: id, bytes } = event
     this.at += 1
-    if (kind === 'open') this.sessions.set(id, new ShadowedSession(bytes))
-    const session = this.sessions.get(id)
+    if (kind === 'tick') this.tables.confirmScan(BigInt(bytes.toString()))
+    const session = kind === 'open' ? this.open(event) : this.sessions.get(id)
     if (!session) return
-    if (kind === 'client' || kind === 'server')
-      this.follow(session, { kind, session: id, us, bytes })
-    const leftOut = kind === 'again' || kind === 'closed' ? Number(bytes.toString()) : 0
-    if (leftOut > 0) this.options.totals.skip(TOO_FAR, leftOut)
-    // What has no answer by now never gets one, like the Terminate of a client.
-    if (session.open && (kind === 'closed' || kind === 'gap')) session.open.answeredAt = this.at
-    if (kind === 'gap') this.leave(session, id)
-    if (kind === 'closed') {
-      this.inTurn(id, async () => session.drop())
-      this.sessions.delete(id)
+    const begun = kind === 'client' && session.capture.client(event, this.at)
+    if (begun) this.tables.quietPoints?.observe(begun)
+    const captured = kind === 'server' && session.capture.server(event, this.at)
+    if (captured && !this.isStopped) this.enqueue(session, captured)
+    if (kind === 'again' || kind === 'closed') {
+      const leftOut = Number(bytes.toString())
+      if (leftOut > 0) this.options.totals.skip(TOO_FAR, leftOut)
+      this.unfollowed.delete(id)
     }
+    if (kind === 'gap') {
+      this.unfollowed.add(id)
+      this.tables.quietPoints?.discard()
+    }
+    if (kind === 'gap' || kind === 'closed') this.leave(session, event)
   }
 
   private inTurn(session: number, act: () => Promise<void>): void {
     const place = { sentAt: this.at, answeredAt: this.at }
-    this.order.push({ session, ...place, onlyReads: true, run: act })
+    if (!this.isStopped) this.order.push({ session, ...place, onlyReads: true, run: act })
   }
 
-  /** Nobody knows what the session does until it is followed again. */
-  private leave(session: ShadowedSession, id: number): void {
-    session.open = undefined
-    session.talk = new Talk()
+  private leave(session: ShadowedSession, { kind, session: id }: TrafficEvent): void {
+    const unanswered = session.capture.abandon()
+    if (kind === 'closed') this.sessions.delete(id)
     this.inTurn(id, async () => {
-      this.options.doubts.add(TOO_FAR)
+      if (kind === 'gap') this.options.doubts.add(TOO_FAR)
+      this.tables.noteMissed(unanswered, UNANSWERED)
       session.drop()
       session.endTransaction()
     })
   }
 
-  private follow(session: ShadowedSession, { kind, session: id, us, bytes }: TrafficEvent): void {
-    const { talk } = session
-    if (kind === 'client') {
-      // Nothing answers a Terminate, and it changes nothing.
-      if (!session.open && bytes.equals(TERMINATE)) return
-      session.open ??= this.begin(us)
-      session.open.requestBytes += bytes.length
-      if (session.open.requestBytes <= KEPT_BYTES_MAX) session.open.request.push(bytes)
-      session.open.lastSentUs = us
-      talk.client(bytes)
-      return
-    }
-    const before = talk.status
-    talk.server(bytes)
-    const { open } = session
-    if (!open) return
-    open.answerBytes += bytes.length
-    if (open.answerBytes <= KEPT_BYTES_MAX) open.answer.push(bytes)
-    if (!talk.isAtRest) return
-    session.open = undefined
-    const request = Buffer.concat(open.request)
-    const exchange: Exchange = {
-      session: id,
-      request,
-      answer: open.answerBytes > KEPT_BYTES_MAX ? undefined : Buffer.concat(open.answer),
-      texts: session.prepared.read(request),
-      sentAt: open.sentAt,
-      answeredAt: this.at,
-      answeredUs: us,
-      tookUs: us - open.lastSentUs,
-      before,
-      after: talk.status,
-    }
-    const { sentAt, answeredAt } = exchange
-    const isRead = onlyReads(exchange)
-    Object.assign(open, { request: [], answer: [], answeredAt, mayChange: !isRead })
+  private enqueue(session: ShadowedSession, captured: Captured): void {
+    const { exchange, operation } = captured
+    const { sentAt, answeredAt, request, answer, before, after, texts } = exchange
     this.order.push({
-      ...{ session: id, sentAt, answeredAt, onlyReads: isRead },
-      bytes: request.length + (exchange.answer?.length ?? 0),
-      run: async (isAhead) => {
-        if (open.requestBytes <= KEPT_BYTES_MAX) return this.execute(session, exchange, isAhead)
-        this.options.doubts.add(TOO_LARGE, exchange.texts)
-        this.options.totals.skip(TOO_LARGE)
-        await this.keepUp(session, exchange)
+      ...{ session: exchange.session, sentAt, answeredAt, onlyReads: onlyReads(exchange) },
+      unlocks: (before !== 'I' && after !== 'T') || texts.some((sql) => UNLOCKS.test(sql)),
+      bytes: request.length + (answer?.length ?? 0),
+      run: async () => {
+        this.overlaps.startReplay(operation)
+        await this.admit(session)
+        if (session.objection === undefined) await this.execute(session, captured)
+        else this.block(session, captured, session.objection)
+        this.overlaps.finish(operation)
       },
     })
   }
 
-  private begin(us: number): OpenExchange {
-    const times = { sentAt: this.at, answeredAt: Number.POSITIVE_INFINITY, lastSentUs: us }
-    const open = {
-      request: [],
-      answer: [],
-      requestBytes: 0,
-      answerBytes: 0,
-      mayChange: true,
-      ...times,
-    }
-    this.recent.push(open)
-    if (this.recent.length > RECENT_MAX) this.recent.splice(0, RECENT_MAX / 2)
-    return open
+  private miss(because: string, { texts }: Exchange): void {
+    this.missed.set(because, (this.missed.get(because) ?? 0) + texts.length)
+    this.options.totals.skip(because, texts.length)
   }
 
-  /** Today's server may have read before or after what another session has changed at the same moment. */
-  private isBesideChange({ sentAt, answeredAt }: Exchange): boolean {
-    return this.recent.some(
-      (other) =>
-        other.mayChange &&
-        other.sentAt !== sentAt &&
-        other.sentAt < answeredAt &&
-        other.answeredAt > sentAt,
-    )
+  private block(
+    session: ShadowedSession,
+    { exchange, operation }: Captured,
+    objection: string,
+  ): void {
+    if (!this.missed.has(objection)) this.options.warn(objection)
+    this.miss(objection, exchange)
+    this.tables.noteMissed(operation.activity.commits, 'a session that wrote it was not replayed')
+    session.drop()
   }
 
   private async execute(
     session: ShadowedSession,
-    exchange: Exchange,
-    isAhead: boolean,
+    { exchange, operation, isTruncated }: Captured,
   ): Promise<void> {
-    const left = this.whyLeftOut(exchange)
+    const { executions } = operation.activity
+    const left = isTruncated ? TOO_LARGE : this.whyLeftOut(exchange)
     if (left === undefined) {
-      const { changes } = this
-      const own = onlyReads(exchange) ? 0 : 1
-      const doneBefore = changes.done
-      changes.begun += own
-      const isLate = changes.latestAt > exchange.answeredAt
-      if (own) changes.latestAt = Math.max(changes.latestAt, exchange.sentAt)
-      if (own && (isAhead || isLate)) this.options.doubts.add(PASSED, exchange.texts)
       const said = await this.candidate.ask(session, exchange)
-      const isBeside = isAhead || isLate || changes.begun - own > doneBefore
-      if (session.transaction.length < 2) session.beganBeside ||= isBeside
-      changes.done += own
-      await this.compare(session, exchange, { said, isBeside })
+      this.overlaps.finish(operation)
+      const races = this.tables.findRaces(operation, session.snapshots)
+      const findExcuse = () =>
+        this.findExcuse(session, exchange, { said, races }) ?? this.tables.findDoubt(executions)
+      await this.compare(session, exchange, { said, findExcuse })
+      await this.tables.noteReplayed(operation, races)
+      session.noteSnapshot(operation)
       session.remember(exchange)
       session.memory.add(exchange)
     } else {
-      this.options.totals.skip(left, exchange.texts.length)
-      await this.prepare(session, exchange)
+      if (left === ENDED) this.miss(left, exchange)
+      else this.options.totals.skip(left, exchange.texts.length)
+      if (isTruncated || onlyReads(exchange)) this.tables.noteMissed(executions, left)
+      if (!isTruncated) await this.prepare(session, exchange)
     }
     if (this.isOver) session.drop()
     else await this.keepUp(session, exchange)
@@ -275,12 +307,12 @@ export class Shadow {
   private async compare(
     session: ShadowedSession,
     exchange: Exchange,
-    { said, isBeside }: { said: CandidateAnswer; isBeside: boolean },
+    { said, findExcuse }: { said: CandidateAnswer; findExcuse: () => string | undefined },
   ): Promise<void> {
     const { totals, speeds } = this.options
     const { request, answer, texts } = exchange
     if (this.isOver) {
-      totals.skip(ENDED, texts.length)
+      this.miss(ENDED, exchange)
       return
     }
     if (answer === undefined || (said.kind === 'answered' && said.bytes.length === 0)) {
@@ -306,20 +338,7 @@ export class Shadow {
         return
       }
     }
-    // A transaction may read the data of the moment at which it began.
-    const moments = [exchange, ...session.transaction.slice(0, 2)]
-    const doubts = [
-      (isBeside || session.beganBeside || moments.some((one) => this.isBesideChange(one))) &&
-        'another session has changed something at the same moment',
-      said.kind === 'lost' && !onlyReads(exchange) && LOST,
-      // The row that it refers to may be one that the candidate has missed.
-      said.kind === 'answered' && lacksReferredRow(said.bytes) && this.options.doubts.any,
-      // The end of a transaction names no table.
-      ...(texts.some((sql) => /^\s*(?:commit|end)\b/i.test(sql)) ? session.transaction : [])
-        .flatMap((one) => one.texts)
-        .map((sql) => this.options.doubts.about(sql)),
-    ]
-    await this.read(session, exchange, said, doubts.find((one) => one) || undefined)
+    await this.read(session, exchange, said, findExcuse())
     // One server has kept the transaction, and the other has not.
     if (
       exchange.after === 'I' &&
@@ -327,6 +346,25 @@ export class Shadow {
       hasFailed(said.bytes) !== hasFailed(answer)
     )
       this.setApart(session, 'I')
+  }
+
+  private findExcuse(
+    session: ShadowedSession,
+    exchange: Exchange,
+    { said, races }: { said: CandidateAnswer; races: Races },
+  ): string | undefined {
+    const { doubts } = this.options
+    const answers = [exchange.answer ?? NOTHING, said.kind === 'answered' ? said.bytes : NOTHING]
+    const isConflict = said.kind === 'late' || answers.some(hasConflict)
+    if (races.explainsResult() || (isConflict && races.isContended)) return RACED
+    if (said.kind === 'lost' && !onlyReads(exchange)) return LOST
+    // The row that it refers to may be one that the candidate has missed.
+    if (answers.some(lacksReferredRow)) return doubts.any
+    // The end of a transaction names no table.
+    if (!exchange.texts.some((sql) => /^\s*(?:commit|end)\b/i.test(sql))) return undefined
+    return session.transaction
+      .flatMap(({ texts }) => texts.map((sql) => doubts.about(sql)))
+      .find(Boolean)
   }
 
   private async read(

@@ -46,8 +46,8 @@ export class Speeds {
       const isSlower = pairs.every(([before, after]) => isMuchMore(after, before))
       const isFaster = pairs.every(([before, after]) => isMuchMore(before, after))
       if (count < TIMES_MIN || !(isSlower || isFaster)) return []
-      const [median, most] = pairs.map(([before, after]) => `${ms(before)} became ${ms(after)}`)
-      const because = `${isSlower ? 'slower' : 'faster'}: the median of ${median}, 95 of 100 within ${most}`
+      const [median, most] = pairs.map(([before, after]) => `from ${ms(before)} to ${ms(after)}`)
+      const because = `executed; the median latency ${isSlower ? 'rose' : 'fell'} ${median}, the 95th percentile ${most}`
       return [{ what: clipLine(form, SHOWN_MAX), because, count }]
     })
   }

@@ -27,13 +27,6 @@ export function placeOf({ schema, name }: UserTable): string {
   return `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`
 }
 
-/** A digest that both PostgreSQL and DuckDB can compute, and that does not depend on the order of the rows. */
-export function digestQuery(table: UserTable): string {
-  const digit = (at: number) => `ascii(substr(h, ${at}, 1))`
-  const sum = [1, 2, 3, 4, 5, 6].map((at) => `${digit(at)}::BIGINT * ${31 ** at}`).join(' + ')
-  return `SELECT count(*), sum(${sum}) FROM (SELECT md5(CAST(t AS VARCHAR)) AS h FROM ${placeOf(table)} AS t) AS d`
-}
-
 export interface CopiedCase {
   readonly plan: Plan
   /** Whether the tables have all of their rows. */

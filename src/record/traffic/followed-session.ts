@@ -57,7 +57,7 @@ export class FollowedSession implements Onlooker {
   cancelled(): void {}
 
   closed(): void {
-    if (this.state !== 'over') this.tellLeftOut('closed')
+    if (this.state !== 'over' && this.state !== 'login') this.tellLeftOut('closed')
     this.state = 'over'
   }
 
@@ -79,6 +79,8 @@ export class FollowedSession implements Onlooker {
   }
 
   private add(kind: 'client' | 'server', bytes: Buffer): void {
+    // A session exists for the reader only after a successful login.
+    if (this.state === 'login' || this.state === 'over') return
     const { traffic } = this
     if (this.state !== 'followed') return
     if (traffic.isFull) {

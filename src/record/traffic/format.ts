@@ -2,10 +2,10 @@ import { createCipheriv } from 'node:crypto'
 import { join } from 'node:path'
 
 /**
- * `gap`: from here on the session is left out. `again`: it is followed again; it is outside of a transaction. `end`: nothing more is
- * compared.
+ * `gap`: from here on the session is left out. `again`: it is followed again; it is outside of a transaction. `stop`: later traffic is not
+ * replayed. `tick`: all earlier traffic has been written. `end`: the last event.
  */
-const KINDS = ['open', 'client', 'server', 'closed', 'gap', 'again', 'end'] as const
+const KINDS = ['open', 'client', 'server', 'closed', 'gap', 'again', 'end', 'stop', 'tick'] as const
 export type TrafficKind = (typeof KINDS)[number]
 
 /** Something that happened in the session of an application. */
@@ -16,10 +16,13 @@ export interface TrafficEvent {
   readonly us: number
   /**
    * Bytes on their way. With `open` the parameters of the startup message as JSON; with `again` and `closed` the number of requests that
-   * were left out.
+   * were left out; with `tick` the system's monotonic clock in nanoseconds.
    */
   readonly bytes: Buffer
 }
+
+/** The proxy adds this key to the parameters of `open`: the address of the session's server. `_pq_.` keys are never settings. */
+export const SERVER_KEY = '_pq_.goldeneye_server'
 
 /** Where the traffic waits. It is encrypted: applications send passwords, and the key is in memory only. */
 export interface TrafficPlace {

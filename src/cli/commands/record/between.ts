@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
 import { parseTargetSpec, withoutPassword } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
-import { firstReached, type ProxyOptions } from '../../../record/session-proxy.js'
+import type { ProxyOptions } from '../../../record/session-proxy.js'
+import { connectUpstream } from '../../../record/upstream.js'
 import { ConnectFailure } from '../../../targets/postgres-protocol/connection/connect-failure.js'
 import { hangUp } from '../../../targets/postgres-protocol/connection/limits.js'
 import type { ConnectionSettings } from '../../../targets/postgres-protocol/settings/connection-settings.js'
@@ -16,13 +17,12 @@ export function endpointsFor(to: string): readonly ConnectionSettings[] {
       `--to ${withoutPassword(to)} is no URL of a server`,
       'write it like --to postgres://host:5432; npx goldeneye lab up prints that of a lab',
     )
-  const endpoints = endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
-  return endpoints.flatMap((endpoint) => [endpoint, ...(endpoint.others ?? [])])
+  return endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
 }
 
 export async function refuseWithoutServer(endpoints: readonly ConnectionSettings[]): Promise<void> {
   try {
-    const { socket } = await firstReached(endpoints)
+    const { socket } = await connectUpstream(endpoints)
     await hangUp(socket)
   } catch (error) {
     throw error instanceof ConnectFailure ? error.asUsageError() : error

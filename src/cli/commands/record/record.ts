@@ -11,6 +11,7 @@ import { EXIT } from '../../exit.js'
 import { Interrupt } from '../../interrupt.js'
 import { freeName, refuseToOverwrite } from '../../new-files.js'
 import { noteLine, printLine } from '../../output/lines.js'
+import { requireEvidence } from '../../output/verdict.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import {
@@ -50,18 +51,31 @@ export async function record(flags: GivenFlags): Promise<number> {
       throw notListening(address, error)
     })
     const place = addressOf({ host: address.host, port: proxy.port })
+    // Ctrl-C is how a recording ends, and no failure.
+    const interrupt = new Interrupt('\nending the recording')
     noteLine(
       `recording to ${path}: connect to ${place} in place of ${endpoints.map(addressOf)}; Ctrl-C ends it`,
     )
-    // Ctrl-C is how a recording ends, and no failure.
-    const interrupt = new Interrupt('\nending the recording')
     await interrupt.wait().finally(() => interrupt.close())
     await proxy.close()
   } finally {
     file.close()
   }
   printLine(summary(log, file, to).join('\n'))
-  return isWhole ? EXIT.agree : EXIT.inconclusive
+  if (!isWhole) return EXIT.inconclusive
+  const { statements } = log.counts
+  return requireEvidence(EXIT.agree, [
+    {
+      what: 'the traffic was recorded',
+      unit: 'statement',
+      asked: statements,
+      verified: statements,
+      ...(statements === 0 && {
+        because: 'no application sent a statement',
+        next: 'connect the application to the address of --listen',
+      }),
+    },
+  ])
 }
 
 /** Example: `20261221-151802`, in UTC. */

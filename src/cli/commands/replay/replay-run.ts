@@ -78,7 +78,7 @@ export async function replayRun(
   try {
     record = openRecord(settings.flags, factsOf(settings, plan, opened))
     early.forEach(onIncident)
-    const investigation = investigationOf(settings, { opened, record, interrupt })
+    const investigation = investigationOf(settings, { opened, record, interrupt }, plan)
     const emit = (event: EventBody) => record?.emit(event)
     const known = startKnown(folder, opened, { oracles: investigation.oracles, emit })
     await work({ opened, record, investigation, known, interrupt })
@@ -122,10 +122,14 @@ function factsOf(
 function investigationOf(
   { search, oracles }: ReplaySettings,
   { opened, record, interrupt }: Omit<ReplayRun, 'investigation' | 'known'>,
+  { reference }: ReplayPlan,
 ): Investigation {
   return {
     settings: { ...trialSettings(search.timeoutMs), checkpointsMax: CHECKPOINTS_EVERYWHERE },
-    oracles: supportedOracles(oracles, opened.sides, (event) => record.emit(event)),
+    // A plan with its own reference can be judged even if there is no reference on which to rerun cases.
+    oracles: reference
+      ? oracles
+      : supportedOracles(oracles, opened.sides, (event) => record.emit(event)),
     confirm: CONFIRM,
     reduceBudgetMs: search.reduceBudgetMs,
     nowMs: clock.nowMs,

@@ -1,20 +1,27 @@
+import { STOPPING } from './task.js'
+
 /** The process that compares, apart from the one that forwards. */
 process.title = 'goldeneye'
 process.env.TZ = 'UTC'
 
 const gone = new AbortController()
-process.on('disconnect', () => gone.abort())
+const disconnected = new AbortController()
+process.on('message', (message) => message === STOPPING && gone.abort())
+process.on('disconnect', () => {
+  gone.abort()
+  disconnected.abort()
+})
+const signals = { gone: gone.signal, disconnected: disconnected.signal }
 
 process.once('message', async (task) => {
   const { explain } = await import('../../exit.js')
   const { endProcess } = await import('../../end-process.js')
   try {
     const { compare } = await import('./compare.js')
-    process.exitCode = await compare(task as Parameters<typeof compare>[0], gone.signal)
+    process.exitCode = await compare(task as Parameters<typeof compare>[0], signals)
   } catch (error) {
     process.exitCode = explain(error, (text) => process.stderr.write(text), 'goldeneye shadow')
   }
+  if (process.connected) process.disconnect()
   await endProcess()
 })
-
-export {}

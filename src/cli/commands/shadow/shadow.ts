@@ -1,14 +1,14 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
-import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { parseDuration } from '../../../config/duration.js'
 import { UsageError } from '../../../model/errors.js'
 import { whyNotWritten } from '../../../model/not-written.js'
-import { SessionProxy } from '../../../record/session-proxy.js'
+import { type ProxyOptions, SessionProxy } from '../../../record/session-proxy.js'
 import { FollowedSession } from '../../../record/traffic/followed-session.js'
+import { SERVER_KEY } from '../../../record/traffic/format.js'
 import { TrafficWriter } from '../../../record/traffic/writer.js'
 import { addressOf } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import { type OwnFolder, ownFolder } from '../../../targets/processes/own-folder.js'
@@ -26,13 +26,15 @@ import {
   notListening,
   refuseWithoutServer,
 } from '../record/between.js'
-import { BEGUN, type ShadowTask, shareOf } from './task.js'
+import { setGroupPriority } from './priority.js'
+import { BEGUN, type ShadowTask, STOPPING, shareOf } from './task.js'
 
 const DISK_USUAL = '1GB'
 const UNITS: Readonly<Record<string, number>> = { KB: 1 << 10, MB: 1 << 20, GB: 1 << 30 }
 /** After so many faults of the comparison the applications are only forwarded. */
 const BEGINNINGS_MAX = 10
 const LOOK_MS = 200
+const TICK_MS = 250
 
 /**
  * `goldeneye shadow`: forwards applications to their server, and has another process compare the candidate. Nothing that happens there can
@@ -52,9 +54,12 @@ export async function shadow(flags: GivenFlags): Promise<number> {
   const comparison = new Comparison(folder, flags, { bytesMax, signal: interrupt.signal })
   try {
     let sessions = 0
-    const follow = (startup: Readonly<Record<string, string>>) => {
+    const follow: ProxyOptions['follow'] = (startup, server) => {
       sessions += 1
-      return new FollowedSession(() => comparison.writer, sessions, startup)
+      return new FollowedSession(() => comparison.writer, sessions, {
+        ...startup,
+        [SERVER_KEY]: addressOf(server),
+      })
     }
     // After a new start, applications wait for the comparison of the tables, and are not refused.
     let open = () => {}
@@ -100,6 +105,11 @@ class Comparison {
   private child: ChildProcess | undefined
   private beginnings = 0
   private isEnding = false
+  private hasWriteFailed = false
+  private readonly ticker = setInterval(
+    () => this.current?.add('tick', 0, Buffer.from(`${process.hrtime.bigint()}`)),
+    TICK_MS,
+  )
   private ended: Promise<number> | undefined
 
   constructor(
@@ -123,10 +133,13 @@ class Comparison {
       place: traffic,
       bytesMax: this.options.bytesMax,
       nowUs: clock.microseconds(),
-      onFailure: (error) =>
+      onFailure: (error) => {
+        this.hasWriteFailed = true
+        if (this.isEnding) this.stopChild()
         noteLine(
           `the traffic cannot be written (${whyNotWritten(error)}): nothing more is compared, and the applications go on`,
-        ),
+        )
+      },
     })
     const child = fork(programFile('src/cli/commands/shadow/compare-main.ts'), [], {
       // Ctrl-C is meant for the process that forwards.
@@ -134,8 +147,6 @@ class Comparison {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
     this.child = child
-    // Where cores are few, the applications come first.
-    if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL)
     child.send({ flags: this.flags, traffic, isAgain: this.beginnings > 1 } satisfies ShadowTask)
     const begun = new Promise<undefined>((resolve) => {
       child.on('message', (message) => message === BEGUN && resolve(undefined))
@@ -148,18 +159,32 @@ class Comparison {
     this.options.signal.addEventListener('abort', stop)
     const refused = await Promise.race([begun, ended])
     this.options.signal.removeEventListener('abort', stop)
+    // Applications wait for the startup, so the priority drops only now.
+    if (refused === undefined) setGroupPriority(child.pid, 'low')
     this.current = writer
+    if (this.isEnding) this.stopChild()
     this.ended = ended.then((code) => this.after(code, refused === undefined))
     return refused
   }
 
   /** All that was forwarded until now is still compared. Gives the exit code. */
   async end(): Promise<number> {
-    if (!this.isEnding) this.current?.add('end', 0)
+    if (!this.isEnding) this.stopChild()
     this.isEnding = true
+    // The traffic is still written meanwhile: it shows whether the final table scan was undisturbed.
+    const code = (await this.ended) ?? EXIT.ourBug
+    clearInterval(this.ticker)
+    this.current?.add('end', 0)
     await this.current?.close()
-    if (this.child?.connected) this.child.disconnect()
-    return (await this.ended) ?? EXIT.ourBug
+    return code
+  }
+
+  private stopChild(): void {
+    this.current?.add('stop', 0)
+    if (!this.child?.connected) return
+    setGroupPriority(this.child.pid, 'normal')
+    if (this.hasWriteFailed) this.child.disconnect()
+    else this.child.send(STOPPING, () => undefined)
   }
 
   private async after(code: number, hasBegun: boolean): Promise<number> {

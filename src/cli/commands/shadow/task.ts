@@ -13,6 +13,16 @@ export interface ShadowTask {
 /** What it is told in turn: that the comparison has begun. */
 export const BEGUN = 'begun'
 
+/** Sent to the comparing process when no more traffic will be replayed. */
+export const STOPPING = 'stopping'
+
+export interface ShadowSignals {
+  /** Aborted when no more traffic will be replayed. */
+  readonly gone: AbortSignal
+  /** Aborted when the forwarding process writes nothing more. */
+  readonly disconnected: AbortSignal
+}
+
 /** `10%` is 0.1. */
 export function shareOf(text = '100%'): number {
   const percent = Number(/^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())?.[1] ?? Number.NaN)

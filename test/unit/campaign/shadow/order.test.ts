@@ -8,9 +8,9 @@ function newOrder(nowMs = () => performance.now()) {
   const add = (name: string, turn: Partial<Turn>, act: () => unknown = () => undefined) =>
     order.push({
       ...{ session: 1, sentAt: 0, answeredAt: 0, onlyReads: false, ...turn },
-      run: async (isAhead) => {
+      run: async () => {
         await act()
-        done.push(isAhead ? `${name} ahead` : name)
+        done.push(name)
       },
     })
   return { order, add, done }
@@ -41,13 +41,13 @@ test('what waits for a lock lets the transaction go on that holds it', async () 
   expect(done.toSorted()).toEqual(['commit', 'update'])
 })
 
-test('what should have come later says that it was ahead', async () => {
+test('a statement that stays blocked is passed by later ones', async () => {
   const { order, add, done } = newOrder()
   const lock = newLock()
   add('first', { session: 1, sentAt: 1, answeredAt: 2 }, () => lock.released)
   add('second', { session: 2, sentAt: 3, answeredAt: 4 }, lock.release)
   await order.room(true)
-  expect(done.toSorted()).toEqual(['first', 'second ahead'])
+  expect(done.toSorted()).toEqual(['first', 'second'])
 })
 
 test('a read does not pass an earlier change that waits behind a read', async () => {
@@ -66,4 +66,16 @@ test('large requests fill the room as many do', async () => {
   for (const name of ['a', 'b', 'c']) add(name, { bytes: 40 << 20 })
   await order.room()
   expect(done).toContain('a')
+})
+
+test('overlapping writes keep their order, and only the COMMIT that they wait for passes them', async () => {
+  let now = 0
+  const { order, add, done } = newOrder(() => now)
+  const lock = newLock()
+  add('blocked', { session: 1, sentAt: 1, answeredAt: 4 }, () => lock.released)
+  now = 100
+  add('write', { session: 2, sentAt: 2, answeredAt: 5 })
+  add('commit', { session: 3, sentAt: 3, answeredAt: 6, unlocks: true }, lock.release)
+  await order.room(true)
+  expect(done.at(-1)).toBe('write')
 })

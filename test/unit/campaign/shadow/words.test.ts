@@ -38,7 +38,7 @@ test('only a clear change of speed is told', () => {
       what: 'SELECT a FROM t WHERE b = ?',
       count: 30,
       because:
-        'slower: the median of 5.0 ms became 20.0 ms, 95 of 100 within 5.0 ms became 20.0 ms',
+        'executed; the median latency rose from 5.0 ms to 20.0 ms, the 95th percentile from 5.0 ms to 20.0 ms',
     },
   ])
 })
