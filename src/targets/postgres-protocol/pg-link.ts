@@ -9,8 +9,6 @@ import { type StartedConnection, startUp } from './connection/start-up.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 import { TransactionWatch } from './transaction-watch.js'
 
-export { requestCancel }
-
 /** The timers of one statement, and the cancel requests that they have sent. Whoever makes it must stop it. */
 class StatementTimers {
   private readonly timers: NodeJS.Timeout[] = []
