@@ -2,8 +2,6 @@ import { isForAnyServer, isProxyMutant } from '../faults/mutants.js'
 import { type MutantStack, parseMutants } from '../faults/stack.js'
 import { UsageError } from '../model/errors.js'
 
-export { findMutant as mutantNamed } from '../faults/stack.js'
-
 export function postgresMutantNamed(text: string): MutantStack {
   const name = parseMutants(text).find((one) => !isProxyMutant(one))
   if (name === undefined) return text as MutantStack

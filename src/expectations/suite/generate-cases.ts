@@ -15,10 +15,10 @@ export interface GenerationOptions {
 }
 
 /** By default, a workload gets cases until they have this many statements in total. */
-const STATEMENTS_PER_WORKLOAD = 600
-const SEQUENTIAL_CASES_MAX = 24
+const STATEMENTS_PER_WORKLOAD = 300
+const SEQUENTIAL_CASES_MAX = 16
 /** Concurrent and large cases take seconds each. */
-const EXPENSIVE_CASES = 2
+const EXPENSIVE_CASES = 1
 const CANDIDATES_PER_CASE = 3
 const CONCURRENT_SESSIONS = 12
 

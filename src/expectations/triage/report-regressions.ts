@@ -3,10 +3,12 @@ import { storyOf } from '../../findings/investigate/concurrent-excerpt.js'
 import { type Finding, findingOf } from '../../findings/investigate/finding.js'
 import { cutAfter } from '../../findings/investigate/up-to-mismatch.js'
 import { unanswered } from '../../findings/unanswered.js'
+import { addPostgresRule } from '../../judge/postgres-rule.js'
+import type { MismatchCode } from '../../model/mismatch-code.js'
 import type { Mismatch } from '../../model/verdict.js'
 import type { EventBody } from '../../report/events.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
-import { isAnomaly } from '../checks/check-result.js'
+import { getAspect, isAnomaly } from '../checks/check-result.js'
 import { describeFailure } from '../expectation.js'
 import type { CheckContext } from '../run-checks.js'
 import { type OldBugs, type ReducedRegression, reduceRegression } from './reduce-regression.js'
@@ -58,12 +60,16 @@ function toFinding(
   const { run, check, id: from } = reduced ?? original
   const oracle = oracles.find(({ name }) => name === check.oracle) ?? unanswered
   const { evidence } = run.trial
-  const whole = { trial: run.trial, oracle, mismatch: toMismatch(check) }
+  const whole = {
+    trial: run.trial,
+    oracle,
+    mismatch: addPostgresRule(toMismatch(check), evidence, sides.profile),
+  }
   const found = evidence.concurrent
     ? storyOf(whole, evidence.concurrent)
     : { ...whole, trial: { ...run.trial, evidence: cutAfter(evidence, check.stepIndex) } }
   const repetition = reduced
-    ? { runs: { seen: reduced.isReproduced ? 2 : 1, of: 2, instead: [] } }
+    ? { runs: { seen: 1, of: reduced.isReproduced ? 1 : 2, instead: [] } }
     : { observed: 'a check that passed before has failed' }
   const plan = evidence.concurrent?.plan
   const finding = findingOf(found, {
@@ -76,17 +82,31 @@ function toFinding(
   return { ...finding, original: { ...finding.case, plan: original.plan } }
 }
 
-function toMismatch({ failure, stepIndex }: Regression['check']): Mismatch {
-  const { kind, title: summary, expected: reference, actual: subject, mismatch } = failure
-  return (
-    mismatch ?? {
-      kind: 'mismatch',
-      mismatch: kind,
-      stepIndex,
-      summary,
-      reference,
-      subject,
-      ignored: [],
-    }
-  )
+const CODES: Readonly<Record<string, MismatchCode>> = {
+  succeeds: 'unexpected-error',
+  outcome: 'wrong-outcome',
+  'error-class': 'wrong-error-class',
+  tag: 'wrong-tag',
+  'tag-count': 'wrong-affected-rows',
+  status: 'wrong-status',
+  columns: 'wrong-column-count',
+  name: 'wrong-column-name',
+  type: 'wrong-column-type',
+  format: 'misdescribed-format',
+  'row-count': 'wrong-row-count',
+  value: 'wrong-value',
+  rows: 'wrong-value',
+  order: 'wrong-order',
+  protocol: 'protocol-violation',
+  'no-hang': 'no-response',
+  'no-crash': 'connection-closed',
+  object: 'wrong-final-state',
+  'no-extra-objects': 'wrong-final-state',
+}
+
+function toMismatch(check: Regression['check']): Mismatch {
+  const { kind, title: summary, expected: reference, actual: subject, mismatch } = check.failure
+  if (mismatch) return mismatch
+  const place = { stepIndex: check.stepIndex, code: CODES[getAspect(check)] }
+  return { kind: 'mismatch', mismatch: kind, ...place, summary, reference, subject, ignored: [] }
 }

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { checkSpec } from '../../../src/config/check-spec.js'
-import { mutantNamed, postgresMutantNamed, urlMutantNamed } from '../../../src/config/mutant.js'
+import { postgresMutantNamed, urlMutantNamed } from '../../../src/config/mutant.js'
 import { resolveSides, targetFlags } from '../../../src/config/settings.js'
 import { parseTargetSpec } from '../../../src/config/target-spec.js'
 import { isProxyMutant, MUTANTS } from '../../../src/faults/mutants.js'
+import { findMutant } from '../../../src/faults/stack.js'
 
 function check(text: string): void {
   checkSpec(parseTargetSpec(text, '--subject'))
@@ -11,7 +12,7 @@ function check(text: string): void {
 
 test('a word means one fault: what PostgreSQL has the lab has', () => {
   const names = MUTANTS.map(({ name }) => name)
-  expect(names.map(mutantNamed)).toEqual(names)
+  expect(names.map(findMutant)).toEqual(names)
   const ofPostgres = names.filter(isProxyMutant)
   expect(ofPostgres.map(postgresMutantNamed)).toEqual(ofPostgres)
 })

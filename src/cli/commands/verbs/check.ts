@@ -27,7 +27,7 @@ export const CHECK: Verbs = {
         says: 'generate only this workload, without smoke checks; may be repeated',
         many: true,
       },
-      '--cases <n>': 'generate this many cases for each workload (default: about 600 statements)',
+      '--cases <n>': 'generate this many cases for each workload (default: about 300 statements)',
       '--seed <number>': 'generate the cases from this seed (default: 1)',
       ...OUTPUT,
     },
