@@ -1,6 +1,6 @@
 import { parseDuration } from '../src/config/duration.js'
-import { mutantNamed } from '../src/config/mutant.js'
 import { MUTANTS } from '../src/faults/mutants.js'
+import { findMutant } from '../src/faults/stack.js'
 import { failover } from '../workloads/failover/failover.js'
 import { MutantSides } from './mutant-runs/mutant-sides.js'
 import { campaignOn } from './mutant-runs/one-campaign.js'
@@ -17,7 +17,7 @@ const command = benchmark('mutants', 'How long a run takes until it sees each mu
   )
   .parse()
 const { duration } = command.opts<{ readonly duration: number }>()
-const chosen = command.args.map(read(mutantNamed))
+const chosen = command.args.map(read(findMutant))
 
 const SEED = 1n
 const REDUCE_BUDGET_MS = 8_000
