@@ -23,3 +23,18 @@ export const TABLE_PRESENCE = {
 export function parseTablePresence(summary: string): keyof typeof TABLE_PRESENCE | undefined {
   return (['missing', 'unexpected'] as const).find((code) => TABLE_PRESENCE[code] === summary)
 }
+
+/** Whether the stored `observed` text of a finding includes how often it occurred. */
+export function hasOccurrenceCount(observed: string): boolean {
+  return / \d+ times /.test(observed)
+}
+
+/** Whether a stored incident says that a workload, oracle or case was skipped. */
+export function isAboutSkipping(detail: string): boolean {
+  return /\b(?:left|leaves) out\b/.test(detail)
+}
+
+/** Generalizes the stored reason of a contract difference, so that it is the same for every column. */
+export function omitColumnName(reason: string): string {
+  return reason.replace(/^column \S+ has another /, 'a column has another ')
+}

@@ -62,3 +62,15 @@ export function decodeViolation(what: string): DecodedViolation {
   const [code = 'other'] = VIOLATIONS.find(([, pattern]) => pattern.test(what)) ?? []
   return { code, messageType: /type '(.)'/.exec(what)?.[1] }
 }
+
+/** How the stored detail of a failed connection attempt begins if no process listens. */
+export const NOT_LISTENING = { port: 'Nothing listens on', socket: 'There is no socket' } as const
+
+export function isNotListening(detail: string): boolean {
+  return Object.values(NOT_LISTENING).some((start) => detail.startsWith(`${start} `))
+}
+
+/** The type in a printed cell such as `not BOOLEAN (psycopg reads False): true`. */
+export function parseMisformattedType(rows: string): string | undefined {
+  return /(?:\n| \| )not ([A-Z][A-Z_ ]*[A-Z])/.exec(rows)?.[1]
+}

@@ -1,4 +1,5 @@
 import { type AnyMismatch, decodeMismatch } from '../compat/mismatches.js'
+import { isNotListening } from '../compat/outcomes.js'
 import type { ClientEvent } from '../model/client.js'
 import { clipLine } from '../model/clip.js'
 import type { StepRecord } from '../model/history.js'
@@ -21,7 +22,6 @@ const INVALIDATES = 'an internal error invalidates the database under concurrent
 const STATEMENTS_SHOWN_MAX = 8
 const STATEMENT_LENGTH_MAX = 200
 
-const NOT_LISTENING = /^(?:Nothing listens on|There is no socket) /
 const CANNOT_CONNECT_NOW = '57P03'
 
 /**
@@ -106,7 +106,7 @@ function isLogin({ sql, outcome }: Request): boolean {
 
 function isDown({ outcome }: Request): boolean {
   if (outcome?.kind === 'error') return outcome.sqlstate === CANNOT_CONNECT_NOW
-  return outcome?.kind === 'unknown' && NOT_LISTENING.test(outcome.detail)
+  return outcome?.kind === 'unknown' && isNotListening(outcome.detail)
 }
 
 function detailOf({ outcome }: Request): string {

@@ -29,7 +29,7 @@ export function recordSession(
   startup: Readonly<Record<string, string>>,
 ): SessionRecorder {
   const recorder = new SessionRecorder(log, log.open(startup))
-  if (isReplication(startup)) recorder.closed('not recorded: it is a replication connection')
+  if (isReplication(startup)) recorder.closed('not recorded: it is a replication connection', true)
   return recorder
 }
 
@@ -74,13 +74,13 @@ export class SessionRecorder implements Onlooker {
     if (text) this.cancelAfterMs = Math.max(0, Math.round((this.log.nowUs() - text.timeUs) / 1000))
   }
 
-  /** The connection has ended, or is not recorded any more. */
-  closed(how: string): void {
+  /** The connection has ended, or it continues unrecorded (`isAbandoned`). */
+  closed(how: string, isAbandoned = false): void {
     if (this.isOver) return
     this.isOver = true
     this.copy.end()
     this.portals.dropAll()
-    this.log.closed(this.session, how)
+    this.log.closed(this.session, how, isAbandoned)
   }
 
   private follow(scanner: MessageScanner, bytes: Buffer, see: (message: SeenMessage) => void) {
@@ -90,7 +90,7 @@ export class SessionRecorder implements Onlooker {
     } catch (error) {
       // Whatever it is, the application must not notice it.
       const why = error instanceof Error ? error.message : String(error)
-      this.closed(`not recorded from here on: ${why}`)
+      this.closed(`not recorded from here on: ${why}`, true)
     }
   }
 
@@ -227,7 +227,8 @@ export class SessionRecorder implements Onlooker {
     else if (type === 'K') this.key = body.toString('hex')
     else if (type === 'E') this.failed(sqlstateOf(withEnd(message)) ?? 'XX000')
     else if (type === 'Z') this.isReady(String.fromCharCode(body[0] ?? 0))
-    else if (type === 'W') this.closed('not recorded from here on: it is used for replication')
+    else if (type === 'W')
+      this.closed('not recorded from here on: it is used for replication', true)
   }
 
   private currentText(): LoggedText | undefined {

@@ -49,8 +49,8 @@ export class TraceLog {
     return session
   }
 
-  closed(session: string, how: string): void {
-    if (how.startsWith('not recorded')) this.unfollowed.push(how)
+  closed(session: string, how: string, isAbandoned = false): void {
+    if (isAbandoned) this.unfollowed.push(how)
     this.client(session, { ts_us: this.nowUs(), closed: how })
   }
 

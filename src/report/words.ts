@@ -1,5 +1,6 @@
 import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
+import { hasOccurrenceCount } from '../compat/findings.js'
 import { clip } from '../model/clip.js'
 import { groupBy } from '../model/group-by.js'
 import { shellWord } from '../model/shell-word.js'
@@ -143,7 +144,7 @@ export function graverTexts(
 export function statusText(finding: FindingSummary): string {
   const { status, confirmed, observed } = finding
   if (observed !== undefined)
-    return `seen${/ \d+ times /.test(observed) ? '' : ' once'}: ${visible(observed)}`
+    return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${visible(observed)}`
   const seen = confirmed ? `${status} ${confirmed.times}/${confirmed.of}` : status
   return elsewhereText(finding) ?? seen
 }

@@ -1,3 +1,5 @@
+import { omitColumnName } from '../../compat/findings.js'
+import { parseMisformattedType } from '../../compat/outcomes.js'
 import { groupBy } from '../../model/group-by.js'
 import type { Paint, TextColour } from '../../report/console/paint.js'
 import { card, details, section, seen, table } from '../../report/html/parts.js'
@@ -111,14 +113,10 @@ function findingsOf(features: readonly FeatureResult[]): readonly ProbeFinding[]
 /** The reason without what concerns a single feature, so that one cause has one line and another cause is not hidden in it. */
 function generalReason({ because, differsIn, subject = '' }: FeatureResult): string | undefined {
   if (differsIn === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
-  if (differsIn !== 'value')
-    return because?.replace(/^column \S+ has another /, 'a column has another ')
-  const [, type] = MISSPELT.exec(subject) ?? []
+  if (differsIn !== 'value') return because && omitColumnName(because)
+  const type = parseMisformattedType(subject)
   return type ? `a value of type ${type} is not in PostgreSQL's text format` : 'another value'
 }
-
-/** A cell such as `not BOOLEAN (psycopg reads False): true`. */
-const MISSPELT = /(?:\n| \| )not ([A-Z][A-Z_ ]*[A-Z])/
 
 /** An error message without what concerns a single feature: quoted names, values, calls, and its own name. */
 function generalError(error: string, name: string): string {

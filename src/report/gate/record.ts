@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { isAboutSkipping } from '../../compat/findings.js'
 import { whyUnreadable } from '../../files/read-bytes.js'
 import { readTextFile } from '../../files/read-text.js'
 import { UsageError } from '../../model/errors.js'
@@ -112,7 +113,7 @@ export function gateRun(folder: string, name: string) {
   const linesOf = (titles: readonly string[]) =>
     remarks.filter(({ title }) => titles.includes(title)).flatMap(({ lines }) => lines)
   const leftOut = summary.incidents.flatMap(({ detail }) =>
-    /\b(?:left|leaves) out\b/.test(detail) ? [detail] : [],
+    isAboutSkipping(detail) ? [detail] : [],
   )
   const elsewhere = findings.flatMap((one) => {
     const why = one.cause === undefined && elsewhereText(one)

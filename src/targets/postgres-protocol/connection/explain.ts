@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { NOT_LISTENING } from '../../../compat/outcomes.js'
 import { withoutSecret } from '../../../model/secret.js'
 import { addressOf, type ConnectionSettings, socketOf } from '../settings/connection-settings.js'
 import { ConnectFailure, type ConnectFailureReason } from './connect-failure.js'
@@ -13,7 +14,7 @@ export function unreachableEndpoint(settings: ConnectionSettings, code: string):
   switch (code) {
     case 'ECONNREFUSED':
       return new ConnectFailure(
-        `Nothing listens on ${address}: the connection was refused.`,
+        `${NOT_LISTENING.port} ${address}: the connection was refused.`,
         'Start the server, or check host and port.',
         'absent',
       )
@@ -26,7 +27,7 @@ export function unreachableEndpoint(settings: ConnectionSettings, code: string):
       )
     case 'ENOENT':
       return new ConnectFailure(
-        `There is no socket ${address}.`,
+        `${NOT_LISTENING.socket} ${address}.`,
         'Start the server, or check the folder and the port.',
         'absent',
       )
