@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import pg from 'pg'
@@ -94,7 +94,7 @@ else {
       const { code, stdout } = await benchmark('identical', 'SELECT 1')
       expect(stdout).toContain('0 findings')
       expect(stdout).toContain('excused 0 of')
-      expect(stdout).toContain('4 of 4 written tables')
+      expect(stdout).toContain('4 of 4 tables')
       expect(code).toBe(0)
     })
   })
@@ -178,6 +178,22 @@ CREATE TRIGGER audit BEFORE DELETE ON b FOR EACH ROW EXECUTE FUNCTION audit()`,
     )
     expect(footprints.of('INSERT INTO a VALUES (1)')[0]?.writes).toEqual(['a'])
     expect(footprints.of('SELECT * FROM v')[0]?.reads).toContain('log')
+  })
+
+  test('a translated log gives the same results on DuckDB and PostgreSQL', async () => {
+    const place = newPlace()
+    const statements = `CREATE TABLE t (v int, n int, d timestamp); INSERT INTO t VALUES (1, 2, '2026-01-01 00:00:01.7');
+SELECT v, n, count(*) AS c FROM t GROUP BY v, ROLLUP(n); SELECT extract(second FROM d) AS s FROM t;
+BEGIN; SAVEPOINT s; DELETE FROM t; ROLLBACK TO s; COMMIT;
+CREATE SCHEMA other; BEGIN; SET LOCAL search_path = other; COMMIT; SELECT v FROM t`
+    const lines = statements
+      .split(';')
+      .map((sql) => `2026-01-01 00:00:00.000 UTC [7] LOG:  statement: ${sql.trim()}\n`)
+    writeFileSync(join(place.folder, 'app.log'), lines.join(''))
+    const { code, stdout } = await start(place, ['replay', 'app.log', '--subject', url('postgres')])
+      .ended
+    expect(stdout).toMatch(/0 findings.*100 % executed on both/)
+    expect(code).toBe(0)
   })
 
   describe('record', () => {

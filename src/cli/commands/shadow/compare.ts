@@ -33,7 +33,7 @@ import {
   openProduction,
   type Production,
 } from './servers.js'
-import { describeResult, listClaims } from './summary.js'
+import { describeExcuses, listClaims } from './summary.js'
 import { BEGUN, type ShadowSignals, type ShadowTask, shareOf } from './task.js'
 
 const NAME = 'shadow'
@@ -173,7 +173,7 @@ async function compareTraffic(
         `${formatCount(statements)} statements, ${formatRate(statements, clock.nowMs() - startedMs)}, ${plural(log.shown.size, 'finding')}`,
       ),
   }).run()
-  for (const line of describeResult(result, totals.statements)) say(line)
+  for (const line of describeExcuses(result, totals.statements)) say(line)
   for (const claim of listClaims(result, totals.statements))
     record.emit({ type: 'claim', ...claim })
   for (const [found, { count }] of log.shown)

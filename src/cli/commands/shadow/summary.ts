@@ -4,19 +4,11 @@ import { formatCount, plural } from '../../../report/numbers.js'
 
 const TABLES_NAMED_MAX = 20
 
-/** Says how many results were excused, why, and how many tables were compared. */
-export function describeResult(
-  { excused, tables }: ShadowResult,
-  compared: number,
-): readonly string[] {
+/** Says how many results were excused, and why. */
+export function describeExcuses({ excused }: ShadowResult, compared: number): readonly string[] {
   return [
     `excused ${formatCount(sum(excused))} of ${plural(compared, 'result')}`,
     ...[...excused].map(([because, count]) => `excused ${plural(count, 'result')}: ${because}`),
-    ...(tables
-      ? [
-          `compared the final contents of ${tables.written - tables.unverified.length} of ${plural(tables.written, 'written table')}`,
-        ]
-      : []),
   ]
 }
 
