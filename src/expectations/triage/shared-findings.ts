@@ -7,9 +7,9 @@ import type { EventBody } from '../../report/events.js'
 import type { Sides } from '../../trial/trial.js'
 import type { CaseVerdict } from '../check-case.js'
 
-/** The mismatches that the baseline has too. They are reported unreduced, and do not fail the run. */
+/** The mismatches that the baseline has too. They do not fail the run, so each symptom gets one unreduced example. */
 export class SharedFindings {
-  private readonly events = new Map<string, EventBody[]>()
+  private readonly bySymptom = new Map<string, { id: string; events: EventBody[] }>()
 
   constructor(
     private readonly sides: Sides,
@@ -24,27 +24,32 @@ export class SharedFindings {
     )
     for (const difference of differencesIn(trial, sides.profile).all) {
       if (changedSteps.has(difference.mismatch.stepIndex)) continue
-      const observed = `the same checks fail on ${this.baselineName}`
-      const finding = buildUnreduced({ trial, difference }, { sides, from, observed })
-      const { id } = finding
+      const { oracle, kind, shows, edge } = difference.key
+      const symptom = JSON.stringify([oracle, kind, shows, edge])
       const answers = answersId(trial.evidence, difference.mismatch)
-      const earlier = this.events.get(id)
+      const earlier = this.bySymptom.get(symptom)
       if (earlier) {
-        earlier.push({ type: 'finding-seen', id, workload, index, answers })
+        earlier.events.push({ type: 'finding-seen', id: earlier.id, workload, index, answers })
         continue
       }
+      const observed = `the same checks fail on ${this.baselineName}`
+      const finding = buildUnreduced({ trial, difference }, { sides, from, observed })
       const attribution = {
         blame: 'baseline',
         sentence: `baseline: ${observed}`,
         votes: [],
       } as const
       const where = { workload, index, answers, types: sides.profile.types }
-      this.events.set(id, [...findingEvents({ ...finding, attribution }, `B ${id}`, where)])
+      const name = `B${this.bySymptom.size + 1} ${workload} ${index}`
+      const events = [...findingEvents({ ...finding, attribution }, name, where)]
+      this.bySymptom.set(symptom, { id: finding.id, events })
     }
   }
 
   /** A regression can have the same fingerprint as an old bug. The report must show the regression. */
   listEvents(regressionIds: ReadonlySet<string>): EventBody[] {
-    return [...this.events].flatMap(([id, events]) => (regressionIds.has(id) ? [] : events))
+    return [...this.bySymptom.values()].flatMap(({ id, events }) =>
+      regressionIds.has(id) ? [] : events,
+    )
   }
 }
