@@ -50,6 +50,11 @@ export class Agenda {
     this.opening = [...this.schedules.main.take(workloads.filter(isMain).length)]
   }
 
+  /** Whether a main workload still waits for its first case. */
+  get isOpening(): boolean {
+    return this.opening.length > 0
+  }
+
   /** Takes the next case or smoke check; undefined if none is left. */
   take(): ScheduledCase | SmokeCheck | undefined {
     if (this.opening.length > 0) return this.opening.shift()

@@ -239,15 +239,19 @@ class Campaign {
     const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
     if (options.budget.maxFindings !== undefined && isReady) return true
     if (!shares) return agenda.smokeChecks.length === 0
-    return shares.isTriageDue(options.nowMs() - this.startedMs, findings.triagedMs)
+    return (
+      !agenda.isOpening && shares.isTriageDue(options.nowMs() - this.startedMs, findings.triagedMs)
+    )
   }
 
   private async triage(): Promise<void> {
     const { findings, shares, options } = this
+    // On a slow server, one finished reduction is worth more than several abandoned ones.
+    const shareCount = Math.min(findings.waitingCount, findings.count + 2)
     // With --max-findings, triage is the goal of the run and has no share to keep to.
     const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
     await findings.next(
-      isLimited ? shares?.limitReduction(findings.triagedMs, findings.waitingCount) : undefined,
+      isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined,
     )
   }
 

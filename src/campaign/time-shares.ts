@@ -45,9 +45,9 @@ export class TimeShares {
     return triagedMs < Math.floor(elapsedMs / roundMs + TRIAGE_SHARE) * roundMs * TRIAGE_SHARE
   }
 
-  /** Returns the milliseconds that the next reduction may take. */
-  limitReduction(triagedMs: number, waitingCount: number): number {
+  /** Returns the milliseconds that the next reduction may take, if this many reductions share the remaining time. */
+  limitReduction(triagedMs: number, shareCount: number): number {
     const leftMs = TRIAGE_SHARE * this.durationMs - triagedMs
-    return Math.max(REDUCTION_MS_MIN, leftMs / Math.min(waitingCount, REDUCTIONS_AHEAD))
+    return Math.max(REDUCTION_MS_MIN, leftMs / Math.min(shareCount, REDUCTIONS_AHEAD))
   }
 }

@@ -201,7 +201,7 @@ export class Findings {
   private async withoutUnrepeated(trial: Trial): Promise<Trial> {
     const { evidence } = trial
     const isNew = (one: CaseDifference) =>
-      !one.known && !isOfAnyStatement(one.key) && !this.repeats.find(one)
+      !one.known && !isOfAnyStatement(one.key) && !this.queue.has(one) && !this.repeats.find(one)
     if (evidence.unrepeated || evidence.concurrent || isAbsent(this.sides.reference.facts))
       return trial
     if (!mismatchOf(trial) || !this.differencesIn(trial).all.some(isNew)) return trial

@@ -42,6 +42,10 @@ export class Queue {
     return [...this.waiting.values()].some((one) => severityOf(one) < MAY_WAIT)
   }
 
+  has(difference: CaseDifference): boolean {
+    return this.waiting.has(mismatchKey(difference))
+  }
+
   /** Returns false if a mismatch with the same fingerprint waits already. */
   add(one: WaitingDifference): boolean {
     const name = mismatchKey(one.difference)

@@ -113,9 +113,10 @@ function filled(rows: readonly Row[]): readonly Remarks[] {
 }
 
 /** Names the selected workloads that finished no case. Those that need a run of their own are listed as left out. */
-function describeIdleWorkloads({ started, workloads, notRun }: RunSummary): string | undefined {
+function describeIdleWorkloads(summary: RunSummary): string | undefined {
+  const { started, finished, workloads, notRun } = summary
   // Only `run` has this setting. Other commands list their files as workloads.
-  if (started.config.seed === undefined) return undefined
+  if (started.config.seed === undefined || !finished) return undefined
   const listed = new Set([...workloads, ...notRun].map(({ workload }) => workload))
   const idle = started.workloads.filter((name) => !listed.has(name))
   return idle.length > 0

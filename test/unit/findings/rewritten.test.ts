@@ -72,7 +72,7 @@ test.each([
 test('a wrong translation is not taken for a wrong value of the same type', async () => {
   const text = "SELECT '9'::UHUGEINT;\nSELECT xor('3'::UHUGEINT, '1'::UHUGEINT);"
   const lie = wrongCells('UHUGEINT', (cell) => (cell === '9' ? '-9' : cell))
-  const { rewritten, causes } = await lookedInto(text, lie, rewriting(/xor\(/, 'greatest('))
+  const { rewritten, cases } = await lookedInto(text, lie, rewriting(/xor\(/, 'greatest('))
   expect(rewritten).toEqual([undefined, expect.stringContaining('greatest(')])
-  expect(causes).toBe(2)
+  expect(cases).toHaveLength(2)
 })

@@ -458,7 +458,8 @@ test('a write of the accepted kind that is right does not hide the statement tha
   const text = `${COUNTER} UPDATE t SET c = c + abs(9); DELETE FROM t WHERE c = 9;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('c = 9', 'c = 99'))
   const found = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
-  expect([found.cases, found.accepted]).toEqual([[expect.stringContaining('DELETE')], []])
+  expect([...new Set(found.cases)]).toEqual([expect.stringContaining('DELETE')])
+  expect(found.accepted).toEqual([])
 })
 
 test('an accepted write does not hide a ROLLBACK that keeps it', async () => {

@@ -137,7 +137,7 @@ test('a run without a case proves nothing, whatever its small questions were cal
   expect(exitOf(...questions)).toEqual({ exitCode: 3, reason: 'no case was finished' })
 })
 
-test('the command that accepts a finding names only those of its forms that are graver', () => {
+test('the command that accepts a finding names every member of its group', () => {
   const formOf = (id: string, index: number, kind: 'tag' | 'value' | 'state') =>
     finding({ id, index, kind }).map((event) =>
       event.type === 'finding-closed' ? { ...event, cause: 'GE-7f3a9c21' } : event,
@@ -148,7 +148,7 @@ test('the command that accepts a finding names only those of its forms that are 
     ...formOf('GE-00000004', 4, 'state'),
   ]
   const { next } = summarize(numbered([started, ...finding(), ...forms]))
-  expect(next).toContain('known add GE-7f3a9c21 GE-00000004 --issue')
+  expect(next).toContain('known add GE-7f3a9c21 GE-00000004 GE-00000003 GE-00000002 --issue')
 })
 
 test('a run that was killed between the beginning and the end of a finding lists what it saw', () => {

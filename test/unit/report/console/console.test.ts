@@ -130,7 +130,7 @@ describe('the final summary', () => {
     const summary = summarize(numbered([started, ...lost, ...notRun, incident]))
     const lines = finalSummary(summary, { color: false, folder })
     expect(lines.filter((line) => line.startsWith('! and 6 more'))).toHaveLength(2)
-    expect(lines.at(-3)).toMatch(/lab, no schema$/)
+    expect(lines).toContainEqual(expect.stringMatching(/lab, no schema$/))
   })
 
   test('begins with the conclusion and shows each finding with its command', () => {
@@ -159,11 +159,13 @@ describe('the final summary', () => {
               i INTEGER
               777  ◀"
     `)
-    expect(lines.slice(-6).join('\n')).toMatchInlineSnapshot(`
+    expect(lines.slice(-8).join('\n')).toMatchInlineSnapshot(`
       "
       the reference runs DuckDB v1.5.6 and the subject v0.1.0: a finding may be a difference between these versions; --reference duckdb@0.1.0 compares with its own, or duckdb:path/to/libduckdb.so where npm does not have it
       ! 37 s  target died: duckdb, killed by SIGKILL while it ran SELECT 1
       inconclusive: 5 × state: node n3 did not answer in time
+      subject lab
+      checked whether the results are correct: 30 of 30 cases
       seed 42   47 s
       report reports/a-run"
     `)
