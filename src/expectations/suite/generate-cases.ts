@@ -20,7 +20,6 @@ const SEQUENTIAL_CASES_MAX = 16
 /** Concurrent and large cases take seconds each. */
 const EXPENSIVE_CASES = 1
 const CANDIDATES_PER_CASE = 3
-const CONCURRENT_SESSIONS = 12
 
 export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[] {
   return plans.map((plan, index) => ({
@@ -30,29 +29,26 @@ export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[
   }))
 }
 
-/** Generates a workload's cases, and one case of its concurrent variant if it has one. */
+/** Generates a workload's cases for a new suite. */
 export function generateCases(
   workload: Workload,
   { seed, context, count }: GenerationOptions,
 ): SuiteCase[] {
-  const generate = (index: number, source = workload, within = context): SuiteCase => ({
+  const generate = (index: number): SuiteCase => ({
     name: formatCaseName(workload.name, index),
     id: { workload: workload.name, seed: seed.toString(), index },
-    plan: planOf(source, within, caseSeed(seed, workload.name, index)),
+    plan: planOf(workload, context, caseSeed(seed, workload.name, index)),
   })
   const first = generate(0)
   if (workload.isShownOnce) return [first]
   const wanted =
     count ?? (first.plan.clients || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES_MAX)
   const length = wanted * CANDIDATES_PER_CASE
-  const cases = selectByFeatures(
+  return selectByFeatures(
     Array.from({ length }, (_, index) => generate(index)),
     wanted,
     count === undefined ? STATEMENTS_PER_WORKLOAD : Infinity,
   )
-  if (!workload.atOnce) return cases
-  const clients = { writers: undefined, commits: undefined, sessions: CONCURRENT_SESSIONS }
-  return [...cases, generate(length, workload.atOnce, { ...context, clients })]
 }
 
 /** A fixed suite never draws again, so it takes the candidates that together cover the most features. */
