@@ -44,6 +44,7 @@ DELETE FROM t WHERE true;`
   const { cases } = await lookedInto(text, HONEST, quoting)
   expect([...new Set(cases.map((one) => one.split('; ')[1]))]).toEqual([
     'UPDATE t SET c = DEFAULT',
+    'UPDATE t SET c = DEFAULT RETURNING 0',
     'DELETE FROM t WHERE true',
   ])
 })
