@@ -1,4 +1,4 @@
-// npm runs this when it installs the package. `npx goldeneye` in a checkout installs it, too, the first time or each time: then
+// npm runs this when it installs the package. `npx --no-install goldeneye` in a checkout installs it, too, the first time or each time: then
 // what was compiled before will do, and nobody waits.
 import { execSync } from 'node:child_process'
 import { existsSync } from 'node:fs'

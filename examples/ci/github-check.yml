@@ -10,7 +10,7 @@ jobs:
       - run: npm ci
       # Your server, built from this commit and listening on port 5432.
       - run: ./start-server.sh
-      - run: npx goldeneye check --subject postgres://me@127.0.0.1:5432/db --wait 60s
+      - run: npx --no-install goldeneye check --subject postgres://me@127.0.0.1:5432/db --wait 60s
       - uses: actions/upload-artifact@v4
         if: always()
         with:

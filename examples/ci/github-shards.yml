@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: npm ci
       # The other job says what all shards have found.
-      - run: npx goldeneye run --shard ${{ matrix.shard }}/8
+      - run: npx --no-install goldeneye run --shard ${{ matrix.shard }}/8
         continue-on-error: true
       - uses: actions/upload-artifact@v4
         with:
@@ -36,7 +36,7 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           path: shards
-      - run: npx goldeneye report merge shards
+      - run: npx --no-install goldeneye report merge shards
       - uses: actions/upload-artifact@v4
         if: always()
         with:

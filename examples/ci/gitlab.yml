@@ -13,7 +13,7 @@ goldeneye:
     # goldeneye rejects an empty subject, so a missing variable fails the job.
     - export GOLDENEYE_SUBJECT="${GOLDENEYE_SUBJECT:-}"
     # xargs reads quotes and executes nothing of the text.
-    - words=$(xargs printf '%s\n' <<<"$GOLDENEYE_COMMAND"); mapfile -t words <<<"$words"; npx goldeneye "${words[@]}"
+    - words=$(xargs printf '%s\n' <<<"$GOLDENEYE_COMMAND"); mapfile -t words <<<"$words"; npx --no-install goldeneye "${words[@]}"
   # GitLab accepts one code quality file per job, and a gate writes one per run.
   after_script:
     - node -p 'JSON.stringify(process.argv.slice(1).filter(fs.existsSync).flatMap((file) => JSON.parse(fs.readFileSync(file))))' reports/2*/codequality.json > goldeneye-codequality.json

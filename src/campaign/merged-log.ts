@@ -64,7 +64,7 @@ function refuseOther(first: EventOf<'run-started'>, other: EventOf<'run-started'
     if (one === two) continue
     throw new UsageError(
       `${first.run} and ${other.run} are no parts of one run: the ${what} is ${one ?? 'open'} and ${two ?? 'open'}`,
-      'name only the shards of one run; npx goldeneye report history compares runs',
+      'name only the shards of one run; npx --no-install goldeneye report history compares runs',
     )
   }
 }

@@ -8,11 +8,11 @@ import { version } from './surroundings.js'
 
 const EXAMPLES = `
 Examples
-  npx goldeneye run                                       the main job: standalone DuckDB against a lab cluster, one minute
-  npx goldeneye run --subject postgres://me@host:5432/db  the same job against any endpoint
-  npx goldeneye run --subject lab:mutant=blob-as-raw-text see it find a bug
-  npx goldeneye replay session.sql                        run a case, a .sql file or a trace on both sides
-  npx goldeneye list mutants                              what there is
+  npx --no-install goldeneye run                                       the main job: standalone DuckDB against a lab cluster, one minute
+  npx --no-install goldeneye run --subject postgres://me@host:5432/db  the same job against any endpoint
+  npx --no-install goldeneye run --subject lab:mutant=blob-as-raw-text see it find a bug
+  npx --no-install goldeneye replay session.sql                        run a case, a .sql file or a trace on both sides
+  npx --no-install goldeneye list mutants                              what there is
 
 Exit codes
   0 agree · 1 findings · 2 usage · 3 inconclusive · 4 a bug of goldeneye · 130/143 interrupted
@@ -98,8 +98,11 @@ export async function meantRun(error: unknown, [word = '']: readonly string[]): 
   if (!(error instanceof CommanderError) || error.code !== 'commander.unknownCommand') return error
   const message = error.message.replace(/^error: /, '').replace(/\s*\(Did you mean.*$/s, '')
   if (/^postgres(?:ql)?:\/\//.test(word))
-    return new UsageError('a URL is no command', 'npx goldeneye run --subject URL tests it')
+    return new UsageError(
+      'a URL is no command',
+      'npx --no-install goldeneye run --subject URL tests it',
+    )
   const { WORKLOADS } = await import('./registry.js')
   const isWorkload = WORKLOADS.some(({ name }) => name === word)
-  return isWorkload ? new UsageError(message, `npx goldeneye run ${word}`) : error
+  return isWorkload ? new UsageError(message, `npx --no-install goldeneye run ${word}`) : error
 }

@@ -45,7 +45,7 @@ export class Interrupt {
   private came(exitCode: number): void {
     if (this.exitCode !== undefined) process.exit(exitCode)
     this.exitCode = exitCode
-    const after = 'npx goldeneye clean then removes what is left on an endpoint'
+    const after = 'npx --no-install goldeneye clean then removes what is left on an endpoint'
     noteLine(`${this.how}; once more ends at once, and ${after}`)
     this.controller.abort()
   }

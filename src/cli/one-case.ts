@@ -40,7 +40,7 @@ export function confirmedMismatch(file: string): z.output<typeof mismatchFile> |
   if (record.status !== 'unconfirmed') return record
   throw new UsageError(
     `${basename(dirname(file))}: this mismatch was seen once and not again`,
-    `run it again first, with the --subject of its run: npx goldeneye replay ${file}`,
+    `run it again first, with the --subject of its run: npx --no-install goldeneye replay ${file}`,
   )
 }
 
@@ -50,7 +50,7 @@ function readMismatch(file: string): z.output<typeof mismatchFile> {
   } catch {
     throw new UsageError(
       `${file} is not what goldeneye has written`,
-      'copy it again, or write it again from its run: npx goldeneye report reports/<run>',
+      'copy it again, or write it again from its run: npx --no-install goldeneye report reports/<run>',
     )
   }
 }

@@ -19,5 +19,5 @@ export function urlMutantNamed(text: string): MutantStack {
 }
 
 function elsewhere(target: string): string {
-  return `--subject ${target}, or another of npx goldeneye list mutants`
+  return `--subject ${target}, or another of npx --no-install goldeneye list mutants`
 }

@@ -92,7 +92,7 @@ const DUCKDB: TargetSettings = {
 const LAB: TargetSettings = {
   target: 'lab',
   settings: {
-    mutant: { takes: 'NAME (npx goldeneye list mutants)' },
+    mutant: { takes: 'NAME (npx --no-install goldeneye list mutants)' },
     nodes: { takes: `1..${LAB_NODES_MAX}`, usual: '3' },
   },
 }
@@ -103,7 +103,7 @@ const POSTGRES: TargetSettings = {
     replication: { takes: REPLICATIONS.join('|'), usual: 'async' },
     reads: { takes: POSTGRES_READS.join('|'), usual: 'linearizable' },
     standbys: { takes: `1..${LAB_NODES_MAX - 1}`, usual: '2' },
-    mutant: { takes: 'NAME (npx goldeneye list mutants)' },
+    mutant: { takes: 'NAME (npx --no-install goldeneye list mutants)' },
   },
   short: { sync: 'replication=sync', async: 'replication=async' },
 }

@@ -29,5 +29,5 @@ export function findMutant(name: string): MutantName {
   const names = MUTANTS.map((mutant) => mutant.name)
   const found = names.find((known) => known === name)
   if (found) return found
-  throw unknownName('there is no mutant', name, names, 'npx goldeneye list mutants')
+  throw unknownName('there is no mutant', name, names, 'npx --no-install goldeneye list mutants')
 }

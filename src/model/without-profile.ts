@@ -4,5 +4,5 @@ import type { Ignored } from './verdict.js'
 export const WITHOUT_PROFILE: Ignored = {
   what: 'which OIDs stand for types that only DuckDB has',
   because:
-    'no profile declares them for this endpoint; npx goldeneye probe profile --output FILE writes one for --profile',
+    'no profile declares them for this endpoint; npx --no-install goldeneye probe profile --output FILE writes one for --profile',
 }

@@ -109,7 +109,7 @@ function howToAccept(findings: readonly FindingSummary[]): string | undefined {
   const ids = all.map(({ id }) => id)
   if (ids.length === 0) return undefined
   const what = ids.length === 1 ? 'it' : 'them'
-  const command = `npx goldeneye known add ${ids.join(' ')} --issue URL --reason "..."`
+  const command = `npx --no-install goldeneye known add ${ids.join(' ')} --issue URL --reason "..."`
   return `mend ${what}, or accept ${what} until then: ${command}`
 }
 
@@ -149,7 +149,8 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
       const next = 'see below what became of the others; --timeout gives each more time'
       return { reason, next }
     }
-    const next = 'judge with more oracles (npx goldeneye list oracles); with all of them, report it'
+    const next =
+      'judge with more oracles (npx --no-install goldeneye list oracles); with all of them, report it'
     return { reason: 'the canary was not caught, so the oracles prove nothing', next }
   }
   const open = evidence.open.length + evidence.unfollowed.length
@@ -175,9 +176,9 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
 function howToCreateFirst(files: readonly string[]): string {
   const [first = ''] = files
   if (files.length > 1 && files.every((file) => file.endsWith('.sql')))
-    return `each file has a place of its own; as one case: cat ${files.join(' ')} | npx goldeneye replay -`
+    return `each file has a place of its own; as one case: cat ${files.join(' ')} | npx --no-install goldeneye replay -`
   if (files.length === 1 && /\.(?:csv|jsonl?|log)$/.test(first))
-    return `have a script create what it needs: (cat schema.sql; npx goldeneye export ${first}) | npx goldeneye replay -`
+    return `have a script create what it needs: (cat schema.sql; npx --no-install goldeneye export ${first}) | npx --no-install goldeneye replay -`
   return 'have the file create what its statements need; -- @expect catalog, above a statement, says that it shall fail so'
 }
 

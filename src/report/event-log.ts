@@ -87,7 +87,7 @@ export class EventLog {
   }
 
   #write(line: string, precious: boolean): void {
-    const next = `make room there; what was found so far: npx goldeneye report ${this.folder}`
+    const next = `make room there; what was found so far: npx --no-install goldeneye report ${this.folder}`
     writeOrRefuse(`the event log in ${this.folder}`, next, () => {
       appendFileSync(this.descriptor, line)
       if (precious) fsyncSync(this.descriptor)

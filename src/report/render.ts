@@ -77,7 +77,7 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
 }
 
 function makeRoom(folder: string): string {
-  return `make room there, then: npx goldeneye report ${folder}`
+  return `make room there, then: npx --no-install goldeneye report ${folder}`
 }
 
 function runJson({ started, elapsedMs, finished, exitCode, reason, ...summary }: RunSummary) {

@@ -228,7 +228,7 @@ export function replayLines(
   ]
   const isElsewhere = words.length === 0
   const lines = (isElsewhere ? ['case.sql'] : words).map((word) =>
-    ['npx goldeneye', command, ...[word, ...targetFlags].map(shellWord)].join(' '),
+    ['npx --no-install goldeneye', command, ...[word, ...targetFlags].map(shellWord)].join(' '),
   )
   return isElsewhere ? ['# with the case below in case.sql', ...lines] : lines
 }

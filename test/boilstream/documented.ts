@@ -7,7 +7,7 @@ const PAGE = readFileSync(join(import.meta.dirname, '../../docs/boilstream.md'),
 export function documentedCommands(url: string): readonly (readonly string[])[] {
   return blocksOf('sh')
     .flatMap((block) => block.split('\n'))
-    .flatMap((line) => /^npx goldeneye (.*?)(?: {2,}#.*)?$/.exec(line)?.[1] ?? [])
+    .flatMap((line) => /^npx --no-install goldeneye (.*?)(?: {2,}#.*)?$/.exec(line)?.[1] ?? [])
     .map((text) => text.split(' ').map((word) => word.replace('"$BOILSTREAM"', url)))
 }
 

@@ -16,7 +16,8 @@ test(
     }
     const first = await run('time-24-wraps')
     expect(first.code).toBe(1)
-    const [, command = ''] = /npx goldeneye (known add (?:GE-\w+ )+)/.exec(first.stdout) ?? []
+    const [, command = ''] =
+      /npx --no-install goldeneye (known add (?:GE-\w+ )+)/.exec(first.stdout) ?? []
     const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
     expect((await goldeneye(place, [...command.trim().split(' '), ...why])).code).toBe(0)
     const second = await run('time-24-wraps')

@@ -5,8 +5,12 @@ import { eventsOf, expectMistake, goldeneye, newPlace, runFolder } from './cli.j
 
 test.each([
   [['runn'], "unknown command 'runn'", 'did you mean run?'],
-  [['queries', '--seed', '5'], "unknown command 'queries'", 'npx goldeneye run queries'],
-  [['postgres://h/x'], 'a URL is no command', 'npx goldeneye run --subject URL'],
+  [
+    ['queries', '--seed', '5'],
+    "unknown command 'queries'",
+    'npx --no-install goldeneye run queries',
+  ],
+  [['postgres://h/x'], 'a URL is no command', 'npx --no-install goldeneye run --subject URL'],
   [['run', '--sed', '5'], "unknown option '--sed'", 'did you mean --seed?'],
   [
     ['run', '--seed'],

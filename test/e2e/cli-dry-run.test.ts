@@ -63,7 +63,9 @@ test('a case of each workload, without a connection, a file or a password', asyn
   expect(stdout).toContain('-- these are the plans for --profile duckdb')
   expect(stdout).toMatch(/^-- 2 cases, \d+ statements: \d+ SELECT, /m)
   expect(stdout).toContain('names begin with goldeneye_')
-  expect(stdout).toMatch(/npx goldeneye run queries types --seed 1 --cases 2 --subject postgres:/)
+  expect(stdout).toMatch(
+    /npx --no-install goldeneye run queries types --seed 1 --cases 2 --subject postgres:/,
+  )
   expect(stdout).not.toContain('wr0ng')
   expect(readdirSync(place.folder)).toEqual(['tmp'])
   expect(readdirSync(place.temporary)).toEqual([])

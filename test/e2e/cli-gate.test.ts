@@ -17,7 +17,9 @@ test('a gate goes on behind a red group, writes both files, and the next one has
   expect(first.code).toBe(2)
   const record = JSON.parse(readFileSync(join(place.folder, 'reports/gate.json'), 'utf8'))
   const [types, replayed] = record.groups[1].commands
-  expect(types.again).toBe('npx goldeneye run types --cases 1 --subject duckdb --seed 1')
+  expect(types.again).toBe(
+    'npx --no-install goldeneye run types --cases 1 --subject duckdb --seed 1',
+  )
   expect(types.run.cases).toHaveLength(1)
   expect(existsSync(join(place.folder, 'reports', replayed.run.folder, 'index.html'))).toBe(true)
   expect(readFileSync(join(place.folder, 'reports/gate.html'), 'utf8')).toContain(types.run.folder)

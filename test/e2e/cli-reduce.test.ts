@@ -27,7 +27,9 @@ test('reduce: interrupted, it prints the smallest case so far and keeps what it 
   expect(first.code).toBe(130)
   expect(first.stdout).toContain(SHOWS)
   expect(first.stderr).toContain('not minimal, it was stopped before')
-  expect(first.stderr).toContain(`to go on: npx goldeneye reduce long.sql ${ON_VECTORS.join(' ')}`)
+  expect(first.stderr).toContain(
+    `to go on: npx --no-install goldeneye reduce long.sql ${ON_VECTORS.join(' ')}`,
+  )
   const known = answers().length
   // Answers that a reduction goes on from: test/unit/reduce/speculation.test.ts holds that it ends alike.
   expect(known).toBeGreaterThan(0)

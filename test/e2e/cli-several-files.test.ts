@@ -24,7 +24,7 @@ test('one mismatch in several files is one finding, which fails each of them unt
   const junit = readFileSync(join(place.folder, 'o/latest/junit.xml'), 'utf8')
   const failed = [...junit.matchAll(/<testsuite name="([^"]+)"[^>]* failures="1"/g)]
   expect(failed.map(([, name]) => name)).toEqual(['dates.sql', 'numbers.sql', 'days.sql'])
-  const [, accept = ''] = /npx goldeneye (known add .*)/.exec(stdout) ?? []
+  const [, accept = ''] = /npx --no-install goldeneye (known add .*)/.exec(stdout) ?? []
   const words = accept.replace('URL', 'https://example.org/1').replace('"..."', 'later').split(' ')
   expect(await goldeneye(place, words)).toMatchObject({ code: 0 })
   expect(await replay()).toMatchObject({ code: 0 })

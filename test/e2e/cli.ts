@@ -40,7 +40,7 @@ export interface Running {
   readonly kill: (signal: NodeJS.Signals) => void
 }
 
-/** Starts the compiled command, as `npx goldeneye` does; it is ended with the test. */
+/** Starts the compiled command, as `npx --no-install goldeneye` does; it is ended with the test. */
 export function start(
   place: Place,
   args: readonly string[],

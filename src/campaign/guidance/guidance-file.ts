@@ -11,7 +11,7 @@ import { nearest } from '../../model/nearest.js'
 const GUIDANCE: GoldeneyeFile = {
   kind: 'guidance',
   format: 1,
-  writtenBy: 'npx goldeneye run --guidance none',
+  writtenBy: 'npx --no-install goldeneye run --guidance none',
 }
 
 const count = z.number().int().nonnegative()

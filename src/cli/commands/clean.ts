@@ -128,7 +128,8 @@ function endpointNamed(flags: GivenFlags): {
     ...flags,
     reference: 'none',
   })
-  const next = 'name the endpoint: npx goldeneye clean --subject postgres://user@host:5432/db'
+  const next =
+    'name the endpoint: npx --no-install goldeneye clean --subject postgres://user@host:5432/db'
   if (flagOr(flags.subject, 'subject', config.subject) === undefined)
     throw new UsageError('nobody said which endpoint is to be cleaned', next)
   const spec = subject.kind === 'ducklake' ? (subject.catalog ?? subject) : subject

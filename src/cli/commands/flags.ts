@@ -120,7 +120,7 @@ export const TARGETS: Flags = {
   '--profile <name>':
     'what kind of endpoint the URL is, or a file of probe profile (default: probed)',
   '--mutant <name>':
-    'a deliberate fault in front of the URL, which the run has to find; join several with + (npx goldeneye list mutants)',
+    'a deliberate fault in front of the URL, which the run has to find; join several with + (npx --no-install goldeneye list mutants)',
   '--subject-files <folder>': 'a folder of the endpoint in which it may create database files',
   '--postgres-dir <folder>':
     'the folder with bin/ of the PostgreSQL that is started (default: the newest that is found)',

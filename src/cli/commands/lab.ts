@@ -69,7 +69,10 @@ function actionNamed(name: string): LabAction {
 
 function nodeGiven(action: string, node: string | undefined): string {
   if (node !== undefined) return node
-  throw new UsageError(`lab ${action} needs a node`, `for example npx goldeneye lab ${action} n2`)
+  throw new UsageError(
+    `lab ${action} needs a node`,
+    `for example npx --no-install goldeneye lab ${action} n2`,
+  )
 }
 
 function print(state: LabState, { json }: GivenFlags): void {
@@ -87,6 +90,6 @@ function lines({ directory, mutants, endpoints, leader, nodes }: LabState): read
       const applied = appliedIndex === undefined ? '' : `  applied ${appliedIndex}`
       return `${name}  ${state.padEnd(7)} ${endpoint?.host}:${endpoint?.port}${applied}${reason ? `  ${reason}` : ''}`
     }),
-    `npx goldeneye run --profile lab --subject 'postgres://goldeneye@${hosts}/lab'`,
+    `npx --no-install goldeneye run --profile lab --subject 'postgres://goldeneye@${hosts}/lab'`,
   ]
 }

@@ -8,7 +8,10 @@ interface Entry {
 }
 
 const LISTS: readonly Entry[] = [
-  { name: 'workloads', summary: 'where plans come from, for npx goldeneye run <workload>' },
+  {
+    name: 'workloads',
+    summary: 'where plans come from, for npx --no-install goldeneye run <workload>',
+  },
   { name: 'oracles', summary: 'what judges them, for --oracle' },
   {
     name: 'mutants',
@@ -16,7 +19,7 @@ const LISTS: readonly Entry[] = [
       'deliberate faults, for --subject URL --mutant NAME, lab:mutant=NAME, postgres:mutant=NAME',
   },
   { name: 'profiles', summary: 'kinds of endpoints, for --profile' },
-  { name: 'types', summary: 'what npx goldeneye probe types looks at, for --type' },
+  { name: 'types', summary: 'what npx --no-install goldeneye probe types looks at, for --type' },
   { name: 'features', summary: 'the situations that plans can reach' },
   { name: 'invariants', summary: 'what holds in a sound DuckLake catalog' },
 ]

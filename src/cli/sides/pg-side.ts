@@ -36,7 +36,7 @@ export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<Open
     return ({ isClean }) => {
       end({ isClean })
       // An endpoint may refuse to drop what a run has made, or accept no connection at its end.
-      const command = `npx goldeneye clean --subject ${shellWord(spec.name)}`
+      const command = `npx --no-install goldeneye clean --subject ${shellWord(spec.name)}`
       if (!isClean)
         sayOnce(
           `this run could not check or finish its cleanup: ${command} removes what may be left`,

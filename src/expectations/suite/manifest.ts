@@ -11,7 +11,7 @@ import { type Capability, PROJECTIONS, type Profile } from '../../model/profile.
 export const SUITE_FILE: GoldeneyeFile = {
   kind: 'suite',
   format: 1,
-  writtenBy: 'npx goldeneye check --update --regenerate',
+  writtenBy: 'npx --no-install goldeneye check --update --regenerate',
 }
 
 const typeSchema = z.object({

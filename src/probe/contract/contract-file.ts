@@ -14,7 +14,7 @@ const FORMAT = 1
 const CONTRACT: GoldeneyeFile = {
   kind: 'contract',
   format: FORMAT,
-  writtenBy: 'npx goldeneye probe sql --output <file>',
+  writtenBy: 'npx --no-install goldeneye probe sql --output <file>',
 }
 
 const entrySchema = z.strictObject({

@@ -43,7 +43,9 @@ export function finalSummary(summary: RunSummary, options: FinalOptions): readon
     ...(rest.length > 0 ? ['', ...rest.map((finding) => findingLine(finding, paint))] : []),
     ...(hidden > 0 ? [`and ${plural(hidden, 'more finding')} in the report`] : []),
     ...(waiting > 0
-      ? [`${plural(waiting, 'finding')} not reduced yet; reduce one with: npx goldeneye reduce ID`]
+      ? [
+          `${plural(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
+        ]
       : []),
     ...(summary.findings.length > 0 ? [''] : []),
     ...remarkLines(summary, paint),

@@ -93,7 +93,7 @@ export function readGate(file: string): GateRecord {
     const isRead = error instanceof SyntaxError || error instanceof z.ZodError
     throw new UsageError(
       `${file} is not what a gate has written${isRead ? '' : `: ${whyUnreadable(error)}`}`,
-      'give the gate.json of an earlier npx goldeneye gate',
+      'give the gate.json of an earlier npx --no-install goldeneye gate',
     )
   }
 }

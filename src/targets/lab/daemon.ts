@@ -56,7 +56,7 @@ export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
   if (await isUp(directory)) {
     throw new UsageError(
       `a lab is up in ${directory}`,
-      'npx goldeneye lab status, or lab down first',
+      'npx --no-install goldeneye lab status, or lab down first',
     )
   }
   makeFolder(directory)
@@ -104,7 +104,7 @@ export function labAct(action: LabAction, node: string, directory?: string): Pro
 }
 
 function failed(what: string, why: string): UsageError {
-  return new UsageError(`${what}: ${why}`, 'npx goldeneye lab status shows the nodes')
+  return new UsageError(`${what}: ${why}`, 'npx --no-install goldeneye lab status shows the nodes')
 }
 
 export function descriptionIn(directory: string | undefined): string {
@@ -126,7 +126,10 @@ async function call(
 ): Promise<LabState> {
   const path = descriptionIn(directory)
   const noLab = (what: string) =>
-    new UsageError(`no lab is up (there is no ${what} that answers)`, 'npx goldeneye lab up')
+    new UsageError(
+      `no lab is up (there is no ${what} that answers)`,
+      'npx --no-install goldeneye lab up',
+    )
   if (!existsSync(path)) throw noLab(path)
   const { pid, port, token } = JSON.parse(readFileSync(path, 'utf8')) as LabFile
   const answer = await fetch(`http://127.0.0.1:${port}/${request}/${node}`, {

@@ -17,7 +17,7 @@ const FORMAT_WITHOUT_REFUSALS = 1
 const PROFILE: GoldeneyeFile = {
   kind: 'profile',
   format: FORMAT,
-  writtenBy: 'npx goldeneye probe profile --output <file>',
+  writtenBy: 'npx --no-install goldeneye probe profile --output <file>',
 }
 
 const typeSchema = z.union([

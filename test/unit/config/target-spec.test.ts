@@ -114,7 +114,10 @@ test.each([
 })
 
 test.each([
-  ['lab:bogus', 'lab takes mutant=NAME (npx goldeneye list mutants), nodes=1..9; for example lab:'],
+  [
+    'lab:bogus',
+    'lab takes mutant=NAME (npx --no-install goldeneye list mutants), nodes=1..9; for example lab:',
+  ],
   [
     'postgres:bogus',
     'postgres takes sync, async, replication=async|sync, reads=linearizable|local, standbys=1..8',

@@ -71,7 +71,9 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
   )
   for (const { because } of changes) print(because)
   for (const { summary } of summariesOf(trial)) print(summary)
-  print(`npx goldeneye replay ${caseName(word)} --reference ${before.name} --subject ${first.name}`)
+  print(
+    `npx --no-install goldeneye replay ${caseName(word)} --reference ${before.name} --subject ${first.name}`,
+  )
   return EXIT.findings
 }
 

@@ -48,7 +48,7 @@ function missing(name: string): UsageError {
   return new UsageError(
     `there is no ${looksLikeFolder(name) ? 'folder' : 'file'} ${name}`,
     name === CORPUS
-      ? 'name a folder of cases, or make one: npx goldeneye corpus add GE-...'
+      ? 'name a folder of cases, or make one: npx --no-install goldeneye corpus add GE-...'
       : 'name a folder of cases, or a case file',
   )
 }

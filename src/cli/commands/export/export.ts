@@ -57,7 +57,7 @@ async function requestOf(word: string, asked: GivenFlags) {
   if (loaded.case.plan.clients && !AS_IT_IS.has(format))
     throw new UsageError(
       `${file} has clients that run at once, which ${format} cannot say`,
-      'export it as case or blob; npx goldeneye replay runs it',
+      'export it as case or blob; npx --no-install goldeneye replay runs it',
     )
   const flags = { ...one.flags, anonymise }
   return { ...one, flags, format, name: nameOf(file, loaded.case), case: loaded.case }

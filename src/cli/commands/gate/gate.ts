@@ -157,7 +157,7 @@ function againText(words: readonly string[], given: readonly string[]): string {
     if (flag === '--seed' && verbOf(words) === 'check') return false
     return flags.has(flag) && !words.some((word) => word.split('=')[0] === flag)
   })
-  const typed = ['npx goldeneye', ...[...words, ...more].map(shellWord)].join(' ')
+  const typed = ['npx --no-install goldeneye', ...[...words, ...more].map(shellWord)].join(' ')
   return createMasker([])(typed)
 }
 

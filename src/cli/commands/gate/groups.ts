@@ -74,6 +74,6 @@ function checkVerb(words: readonly string[], group: string): void {
   if (VERBS[verb]?.run && verb !== 'gate') return
   throw new UsageError(
     `the group ${group} has "${words.join(' ')}", which is no command that a gate can run`,
-    'write it as behind npx goldeneye: "run types --cases 40"',
+    'write it as behind npx --no-install goldeneye: "run types --cases 40"',
   )
 }

@@ -243,6 +243,6 @@ function refuseSeveral([into = '', ...others]: readonly string[]): void {
   if (others.length === 0 && (!existsSync(into) || isFolder(into))) return
   throw new UsageError(
     '--merge takes cases into one folder',
-    'name it first: npx goldeneye corpus minimize corpus --merge other',
+    'name it first: npx --no-install goldeneye corpus minimize corpus --merge other',
   )
 }

@@ -95,7 +95,7 @@ interface Merged {
 
 export function mergedText(merged: Merged, into: string): string {
   const { taken, incoming, refused, featuresBefore, featuresAfter } = merged
-  const known = `${plural(refused, 'known difference')}; npx goldeneye known add accepts one`
+  const known = `${plural(refused, 'known difference')}; npx --no-install goldeneye known add accepts one`
   return [
     `features  ${featuresBefore} → ${featuresAfter}`,
     `taken     ${taken.length} of ${plural(incoming, 'new case')} into ${into}`,

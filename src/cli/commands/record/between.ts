@@ -15,7 +15,7 @@ export function endpointsFor(to: string): readonly ConnectionSettings[] {
   if (spec?.kind !== 'pg')
     throw new UsageError(
       `--to ${withoutPassword(to)} is no URL of a server`,
-      'write it like --to postgres://host:5432; npx goldeneye lab up prints that of a lab',
+      'write it like --to postgres://host:5432; npx --no-install goldeneye lab up prints that of a lab',
     )
   return endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
 }

@@ -94,6 +94,6 @@ function summary({ counts }: TraceLog, file: TraceFile, to: string): readonly st
     ...[...new Set(unfollowed)].map((why) => `  ${why}`),
     ...(statements === 0
       ? []
-      : [`  next: npx goldeneye replay ${shellWord(file.path)} --subject ${subject}`]),
+      : [`  next: npx --no-install goldeneye replay ${shellWord(file.path)} --subject ${subject}`]),
   ]
 }

@@ -73,7 +73,7 @@ export function resumeCommand(name: string, flags: GivenFlags): string {
 /** A command for the same case on the same targets. */
 export function commandOf(verb: string, name: string, flags: GivenFlags, more = {}): string {
   const words = [name, ...targetFlags(flags), ...flagWords(more)].map(shellWord)
-  return ['npx goldeneye', verb, ...words].join(' ')
+  return ['npx --no-install goldeneye', verb, ...words].join(' ')
 }
 
 export function sizeOf(plan: Plan) {

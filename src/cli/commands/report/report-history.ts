@@ -20,7 +20,7 @@ export async function reportHistory(named: string | undefined, flags: GivenFlags
   if (runs.length === 0)
     throw new UsageError(
       `there are no runs in ${folder}`,
-      'name the folder of the reports; the shards of a run count once they are merged: npx goldeneye report merge',
+      'name the folder of the reports; the shards of a run count once they are merged: npx --no-install goldeneye report merge',
     )
   const file = join(folder, 'history.html')
   writeWhole(file, historyPage(runs))

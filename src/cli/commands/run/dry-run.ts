@@ -94,7 +94,7 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
   const again = [...flagWords({ seed: search.seed, cases, ...shape }), ...targetFlags(asked)]
   const names = flags.workload ?? []
   printLine(
-    `-- nothing was sent; this does: npx goldeneye run ${[...names, ...again].map(shellWord).join(' ')}`,
+    `-- nothing was sent; this does: npx --no-install goldeneye run ${[...names, ...again].map(shellWord).join(' ')}`,
   )
   return EXIT.agree
 }

@@ -137,7 +137,7 @@ describe('the final summary', () => {
     const lines = finalSummary(summarize(syntheticRun()), { color: false, folder })
     expect(withoutBlobs(lines.slice(0, 22).join('\n'))).toMatchInlineSnapshot(`
       "3 findings after 30 cases, 1 200 statements (83 % executed on both), 30 features, 5 inconclusive verdicts
-        next: mend them, or accept them until then: npx goldeneye known add GE-00c0ffee GE-deadbeef GE-7f3a9c21 --issue URL --reason "..."
+        next: mend them, or accept them until then: npx --no-install goldeneye known add GE-00c0ffee GE-deadbeef GE-7f3a9c21 --issue URL --reason "..."
 
       ✗ GE-00c0ffee  value mismatch · at times: a wrong value: the text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]> at SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0
           typed-mutations #2001  step 2 of 2, session a  flaky 3/5
@@ -151,7 +151,7 @@ describe('the final summary', () => {
               ␣trailing space  ◀
               a  SELECT very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name,…  [1 row | 1 row]
             ▶ a  SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0  [2 rows | </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>]
-          replay     npx goldeneye replay reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'
+          replay     npx --no-install goldeneye replay reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'
 
       ✗ GE-deadbeef  row-count mismatch · the number of rows is wrong: 5000 rows, and 4998 rows
           typed-mutations #2100  the end, in the state that is left  confirmed 5/5
@@ -180,7 +180,7 @@ describe('the final summary', () => {
   test('says how to go on with a case whose reduction was cut short', () => {
     const cut = syntheticRun().map((one) => ('minimal' in one ? { ...one, minimal: false } : one))
     expect(finalSummary(summarize(cut), { color: false, folder })).toContain(
-      "    reduce     npx goldeneye reduce reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'  # not minimal yet",
+      "    reduce     npx --no-install goldeneye reduce reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'  # not minimal yet",
     )
   })
 

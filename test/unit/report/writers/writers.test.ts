@@ -256,8 +256,8 @@ describe('Markdown', () => {
       \`\`\`
 
       \`\`\`sh
-      npx goldeneye replay reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'
-      npx goldeneye replay ge1:... --subject 'lab:mutant=blob raw'
+      npx --no-install goldeneye replay reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'
+      npx --no-install goldeneye replay ge1:... --subject 'lab:mutant=blob raw'
       \`\`\`
 
       Smallest case:

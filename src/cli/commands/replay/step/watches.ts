@@ -97,7 +97,7 @@ export function checkLooking({ step, keep }: InspectionFlags, place: InspectionP
   if (place.cases.length > 1)
     throw new UsageError(
       `${flag} is for one case, and these are ${place.cases.length}`,
-      `name one file: npx goldeneye replay ${place.cases[0]?.name} ${flag}`,
+      `name one file: npx --no-install goldeneye replay ${place.cases[0]?.name} ${flag}`,
     )
   const [one] = place.cases
   if (one?.loaded.case.plan.clients)
@@ -113,6 +113,6 @@ export function checkLooking({ step, keep }: InspectionFlags, place: InspectionP
   if (keep && hasOwnLab(place.specs) && !place.isTerminal)
     throw new UsageError(
       'the lab of this command ends with it, so there is nothing to keep',
-      'npx goldeneye lab up starts one that stays; give its URL with --subject',
+      'npx --no-install goldeneye lab up starts one that stays; give its URL with --subject',
     )
 }

@@ -156,7 +156,7 @@ test('what cannot be added says why, and nothing is written', async () => {
   writeRun('2026-11-22T100000Z-run-a', { id: 'GE-00000002', status: 'unconfirmed' } as object)
   expect(await refusal('GE-00000001')).toContain('no run below reports has a finding GE-00000001')
   expect(await refusal('GE-00000002')).toMatch(
-    /^GE-00000002: this mismatch was seen once and not again \/ run it again first, with the --subject of its run: npx goldeneye replay /,
+    /^GE-00000002: this mismatch was seen once and not again \/ run it again first, with the --subject of its run: npx --no-install goldeneye replay /,
   )
   expect(await refusal(at('none.sql'))).toContain('none.sql: there is no such file')
   const file = writeText('x.sql', 'SELECT 1;')

@@ -179,7 +179,7 @@ test('takes in what brings something: never over a file, never the same twice, n
     ",
       "stdout": "features  14 → 20
     taken     1 of 3 new cases into /corpus
-    not taken 1 known difference; npx goldeneye known add accepts one
+    not taken 1 known difference; npx --no-install goldeneye known add accepts one
       /other/a.case.sql → /corpus/a-2.case.sql  6: delivery:SELECT simple, error:binder, function:lower, and 3 more
     ",
     }

@@ -26,7 +26,7 @@ test('a difference that is not seen again, and one that is another each time', (
 test('the command that goes on has what was given, and no password', () => {
   const flags = { subject: 'postgres://me:hunter2@h/x', workers: '2', journal: 'my journal.ndjson' }
   const command = resumeCommand('big case.sql', flags)
-  expect(command).toMatch(/^npx goldeneye reduce 'big case\.sql' --subject /)
+  expect(command).toMatch(/^npx --no-install goldeneye reduce 'big case\.sql' --subject /)
   expect(command).toContain("--workers 2 --journal 'my journal.ndjson'")
   expect(command).not.toContain('hunter2')
 })
@@ -36,7 +36,9 @@ test('the command that goes on writes over nothing: where the output is there by
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const output = join(folder, 'small.case.sql')
   const command = () => resumeCommand('big.sql', { output, out: 'elsewhere' })
-  expect(command()).toBe(`npx goldeneye reduce big.sql --out elsewhere --output ${output}`)
+  expect(command()).toBe(
+    `npx --no-install goldeneye reduce big.sql --out elsewhere --output ${output}`,
+  )
   writeFileSync(output, 'mine')
   expect(command()).toContain(`--output ${join(folder, 'small-2.case.sql')}`)
 })
