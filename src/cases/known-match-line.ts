@@ -1,4 +1,4 @@
-import { causeOf } from '../model/diagnoses.js'
+import { causeOf } from '../compat/diagnoses.js'
 import type { KnownMatch } from '../model/known.js'
 import { VALUE_FORMATS } from '../model/value-format.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../model/verdict.js'

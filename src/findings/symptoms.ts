@@ -1,6 +1,6 @@
+import { printNoEffect } from '../compat/diagnoses.js'
 import { decodeViolation, parseError } from '../compat/outcomes.js'
 import { parseWrongOutcome, SYMPTOMS } from '../compat/symptoms.js'
-import { printNoEffect } from '../model/diagnoses.js'
 import type { ErrorClass } from '../model/error-class.js'
 import { isOfRows } from '../model/gravity.js'
 import { OUTAGE_ORACLE } from '../model/verdict.js'

@@ -1,5 +1,5 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
-import { causeOf, staleCause } from '../../model/diagnoses.js'
+import { causeOf, staleCause } from '../../compat/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import type { KnownMatch } from '../../model/known.js'
 import type { Plan } from '../../model/plan.js'

@@ -1,4 +1,4 @@
-import { DIAGNOSES } from '../../model/diagnoses.js'
+import { DIAGNOSES } from '../../compat/diagnoses.js'
 import type { Evidence, History, StepRecord } from '../../model/history.js'
 import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import { statementsOf } from '../../model/plan.js'

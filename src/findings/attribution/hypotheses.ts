@@ -1,5 +1,5 @@
+import { DIAGNOSES, printNoEffect } from '../../compat/diagnoses.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
-import { DIAGNOSES, printNoEffect } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import { type Evidence, type History, statusBefore } from '../../model/history.js'
 import {

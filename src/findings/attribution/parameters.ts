@@ -1,4 +1,4 @@
-import { DIAGNOSES } from '../../model/diagnoses.js'
+import { DIAGNOSES } from '../../compat/diagnoses.js'
 import { mapStatements, type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
 import { type Parameter, type Statement, statement } from '../../model/statement.js'
 import type { Sides, TrialSettings } from '../../trial/trial.js'

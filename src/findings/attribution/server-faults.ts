@@ -1,4 +1,4 @@
-import { DIAGNOSES } from '../../model/diagnoses.js'
+import { DIAGNOSES } from '../../compat/diagnoses.js'
 import { isSuccess } from '../../model/outcome.js'
 import {
   mapStatements,

@@ -1,5 +1,5 @@
+import { STALE } from '../../compat/diagnoses.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
-import { STALE } from '../../model/diagnoses.js'
 import { mapStatements, type Plan, planOfSessions, statementsOf } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { isAbsent } from '../../targets/absent.js'

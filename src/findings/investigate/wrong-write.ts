@@ -1,6 +1,6 @@
+import { DIAGNOSES } from '../../compat/diagnoses.js'
 import { TABLE_PRESENCE } from '../../compat/findings.js'
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
-import { DIAGNOSES } from '../../model/diagnoses.js'
 import { isOfRows } from '../../model/gravity.js'
 import type { Evidence, History } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'

@@ -1,8 +1,3 @@
-import { parseReferenceSettings, parseTablePresence } from '../../compat/findings.js'
-import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
-import { hasError, parseError } from '../../compat/outcomes.js'
-import { parseInjectedFaults, parseReplacement } from '../../compat/symptoms.js'
-import { aroundChange, clip } from '../../model/clip.js'
 import {
   causeOf,
   DIAGNOSES,
@@ -10,7 +5,12 @@ import {
   parseNoEffect,
   printNoEffect,
   staleCause,
-} from '../../model/diagnoses.js'
+} from '../../compat/diagnoses.js'
+import { parseReferenceSettings, parseTablePresence } from '../../compat/findings.js'
+import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
+import { hasError, parseError } from '../../compat/outcomes.js'
+import { parseInjectedFaults, parseReplacement } from '../../compat/symptoms.js'
+import { aroundChange, clip } from '../../model/clip.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'

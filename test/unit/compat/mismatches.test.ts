@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { DIAGNOSES } from '../../../src/compat/diagnoses.js'
 import {
   anomalyOf,
   decodeMismatch,
@@ -7,7 +8,6 @@ import {
   storedSummary,
 } from '../../../src/compat/mismatches.js'
 import { FAULTS, SYMPTOMS } from '../../../src/compat/symptoms.js'
-import { DIAGNOSES } from '../../../src/model/diagnoses.js'
 import { MISMATCH_CODES } from '../../../src/model/mismatch-code.js'
 import { MISMATCH_KINDS } from '../../../src/model/verdict.js'
 import { mismatchSchema } from '../../../src/report/events.js'

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
-import { DIAGNOSES } from '../../../src/model/diagnoses.js'
+import { DIAGNOSES } from '../../../src/compat/diagnoses.js'
 import { statement } from '../../../src/model/statement.js'
 import { type Lie, mistakenTarget } from '../campaign/lying-target.js'
 import { twoDuckDBs } from '../campaign/two-duckdbs.js'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { DIAGNOSES } from '../../../src/compat/diagnoses.js'
 import { LOST_SINCE } from '../../../src/compat/findings.js'
 import { FAULTS } from '../../../src/compat/symptoms.js'
 import { OWN_SESSION } from '../../../src/model/after-answer.js'
-import { DIAGNOSES } from '../../../src/model/diagnoses.js'
 import { lateAnswer } from '../../../src/model/outcome.js'
 import { type Headlined, headlineOf } from '../../../src/report/headline/headline.js'
 
