@@ -3,11 +3,10 @@ import { readStatements } from '../../corpus/features/reading.js'
 import { statementFeatures } from '../../corpus/features/statement-features.js'
 import { typeFeatures } from '../../corpus/features/type-features.js'
 import type { StepRecord } from '../../model/history.js'
-import { type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
-import { type Statement, statement } from '../../model/statement.js'
+import { type Plan, statementsOf } from '../../model/plan.js'
+import type { Statement } from '../../model/statement.js'
 import type { Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
-import { rowText } from '../../targets/row-text.js'
 import { usesOf } from './uses.js'
 
 /** Whether the server has to split the text. In a pipeline the client does. */
@@ -54,12 +53,6 @@ export function featuresOfCase(
       one.replace(/^clause:.* /, '').replace(/^(?:cast|column|parameter|result):/, 'type:'),
     )
   return new Set([...named, ...deliveries, ...ofTexts])
-}
-
-/** Those of the query that reads the rows of an end state. */
-export function featuresOfDigest(): ReadonlySet<string> {
-  const text = rowText('t', [{ name: 'c', type: 'MAP(INTEGER, INTEGER)' }])
-  return featuresOfCase(planOfStatements([statement(`SELECT ${text} FROM t`)]))
 }
 
 /** A case needs these to have rows and to show them, whatever is wrong with them. */
