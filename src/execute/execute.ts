@@ -25,6 +25,8 @@ export interface Execution extends PostgresEmulation {
   readonly limits: Limits
   readonly nowNs: () => bigint
   readonly readState: boolean
+  /** Opens the sessions one after the other, so that a race between logins cannot change the results. */
+  readonly opensInOrder?: boolean
   readonly watch?: ExecutionObserver
   readonly programs?: ClientPrograms
   readonly checks?: readonly Check[]
@@ -113,7 +115,7 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   const { target } = sessions
   const checks = new Checks(execution.checks ?? [], execution)
   const losses = new Losses(execution.onLost)
-  await sessions.openAll(connectingIn(plan, execution.programs))
+  await sessions.openAll(connectingIn(plan, execution.programs), execution.opensInOrder)
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
   const send = (index: number) => executeStep(plan.steps[index], sessions, execution)

@@ -39,9 +39,10 @@ export class OpenSessions {
     await this.openAll()
   }
 
-  async openAll(except: ReadonlySet<string> = new Set()): Promise<void> {
+  async openAll(except: ReadonlySet<string> = new Set(), isInOrder = false): Promise<void> {
     const wanted = this.specs.filter(({ name }) => !except.has(name))
-    await Promise.all(wanted.map((spec) => this.open(spec.name)))
+    if (isInOrder) for (const { name } of wanted) await this.open(name)
+    else await Promise.all(wanted.map((spec) => this.open(spec.name)))
   }
 
   async open(name: string): Promise<void> {

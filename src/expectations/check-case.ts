@@ -64,7 +64,7 @@ export async function judgeCase(
 ): Promise<CaseVerdict> {
   const verdict = await compareRun(first, expected.expectations, context)
   const regressions = verdict.changes.filter(isRegression)
-  const needed = regressions.map((change) => countNeededReproductions(change, expected, context))
+  const needed = listNeededReproductions(verdict, expected, context)
   // The job fails already, and the other regressions may follow from the certain one.
   if (regressions.length === 0 || needed.includes(0)) return verdict
   const reruns: ReadonlySet<string>[] = []
@@ -75,7 +75,7 @@ export async function judgeCase(
       context,
     )
     const repeated = again.changes.filter(isRegression)
-    if (repeated.some((change) => countNeededReproductions(change, expected, context) === 0))
+    if (listNeededReproductions(again, expected, context).includes(0))
       return again
     reruns.push(new Set(repeated.map(formatCheckId)))
   }
@@ -89,7 +89,19 @@ export async function judgeCase(
   }
 }
 
-/** In how many of the confirmation runs a regression must occur again. */
+/** For each regression: in how many of the confirmation runs it must occur again. */
+function listNeededReproductions({ run, changes }: CaseVerdict, expected: ExpectedCase, context: CheckContext): number[] {
+  // The other failures of this run may be consequences of an old, intermittent bug.
+  const isDisturbed =
+    !expected.plan.clients &&
+    [...run.results].some(
+      ([id, result]) => result.failure && expected.instability.includes(result) && expected.expectations.get(id)?.status !== 'fail',
+    )
+  return changes
+    .filter(isRegression)
+    .map((change) => (isDisturbed && !isFatal(change.result?.failure) ? CONFIRMATION_RUNS : countNeededReproductions(change, expected, context)))
+}
+
 function countNeededReproductions(
   change: Change,
   { plan, instability }: ExpectedCase,

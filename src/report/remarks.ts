@@ -70,7 +70,7 @@ export function remarksOf(
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
     ['Lost', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
-    ['Mismatches that were not followed up', leftOpenTexts(summary), '! ', 'info'],
+    ['Mismatches that were not followed up', leftOpenTexts(summary), summary.checks ? undefined : '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
     ['Incidents', summary.incidents.map(incidentText), '! '],
     ['Left out', notRun.filter((one) => one.isLeftOut).map(notRunText), 'left out: '],
@@ -78,7 +78,7 @@ export function remarksOf(
     [
       'Inconclusive',
       doubtLines(summary.oracles, isShort ? DOUBTS_ON_TERMINAL : DOUBTS_ON_PAGE),
-      'inconclusive: ',
+      summary.checks ? undefined : 'inconclusive: ',
       'info',
     ],
     ['Known differences', seenKnown(known).map(knownText), 'known: '],

@@ -33,7 +33,7 @@ export interface Sides {
 type SubjectListeners = Pick<Execution, 'onLost' | 'onStep' | 'onCut' | 'onClients'>
 
 /** Settings that all executions of a campaign share. */
-export interface TrialSettings extends SubjectListeners {
+export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensInOrder'> {
   readonly timeoutMs: number
   readonly nowNs: () => bigint
   /** Returns a new scope for one case. */
@@ -303,6 +303,7 @@ export function executionOf(plan: Plan, target: Target, side: OneSide): Executio
       isTimeoutFixed: settings.isTimeoutFixed,
     },
     nowNs: settings.nowNs,
+    opensInOrder: settings.opensInOrder,
     readState: oracles.some((oracle) => oracle.readsState === true),
     checks: checksOf(plan, target, side),
     watch,

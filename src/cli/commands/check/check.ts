@@ -88,7 +88,7 @@ async function runJob(
       tell: record.within,
     },
     sides: { ...sides, subject, reference: new PatientTarget(sides.reference, patience) },
-    settings: trialSettings(search.timeoutMs, signal),
+    settings: { ...trialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,
   }
   try {

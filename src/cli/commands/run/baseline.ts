@@ -23,7 +23,7 @@ export function createBaselineJudge(
     if (lanes.length > 1)
       emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
     return new BaselineJudge(
-      { ...options, sides },
+      { ...options, sides, settings: { ...options.settings, opensInOrder: true } },
       new PatientTarget(baseline.subject, { nowMs, pause, signal }),
       emit,
     )
