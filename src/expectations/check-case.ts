@@ -75,8 +75,7 @@ export async function judgeCase(
       context,
     )
     const repeated = again.changes.filter(isRegression)
-    if (listNeededReproductions(again, expected, context).includes(0))
-      return again
+    if (listNeededReproductions(again, expected, context).includes(0)) return again
     reruns.push(new Set(repeated.map(formatCheckId)))
   }
   const confirmed = regressions.map((change, at): Change => {
@@ -90,16 +89,27 @@ export async function judgeCase(
 }
 
 /** For each regression: in how many of the confirmation runs it must occur again. */
-function listNeededReproductions({ run, changes }: CaseVerdict, expected: ExpectedCase, context: CheckContext): number[] {
+function listNeededReproductions(
+  { run, changes }: CaseVerdict,
+  expected: ExpectedCase,
+  context: CheckContext,
+): number[] {
   // The other failures of this run may be consequences of an old, intermittent bug.
   const isDisturbed =
     !expected.plan.clients &&
     [...run.results].some(
-      ([id, result]) => result.failure && expected.instability.includes(result) && expected.expectations.get(id)?.status !== 'fail',
+      ([id, result]) =>
+        result.failure &&
+        expected.instability.includes(result) &&
+        expected.expectations.get(id)?.status !== 'fail',
     )
   return changes
     .filter(isRegression)
-    .map((change) => (isDisturbed && !isFatal(change.result?.failure) ? CONFIRMATION_RUNS : countNeededReproductions(change, expected, context)))
+    .map((change) =>
+      isDisturbed && !isFatal(change.result?.failure)
+        ? CONFIRMATION_RUNS
+        : countNeededReproductions(change, expected, context),
+    )
 }
 
 function countNeededReproductions(

@@ -86,9 +86,12 @@ export class Queue {
   }
 }
 
-function severityOf({ difference: { key } }: WaitingDifference): number {
-  // The wrong rows of a write say more than its count.
-  return gravityIn(key.oracle, key.kind) + (key.kind === 'affected-rows' ? 1 / 4 : 0)
+function severityOf({ difference: { key, evidence, mismatch } }: WaitingDifference): number {
+  const [outcome] = evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes ?? []
+  const isUnsent = outcome?.kind === 'unknown' && outcome.isSent === false
+  // The wrong rows of a write say more than its count, and the statement that caused a crash says
+  // more than one that found the connection closed.
+  return gravityIn(key.oracle, key.kind) + (key.kind === 'affected-rows' || isUnsent ? 1 / 4 : 0)
 }
 
 /** An earlier step makes a reduction about as much slower as this many characters of the failing statement. */

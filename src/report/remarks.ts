@@ -70,7 +70,12 @@ export function remarksOf(
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
     ['Lost', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
-    ['Mismatches that were not followed up', leftOpenTexts(summary), summary.checks ? undefined : '! ', 'info'],
+    [
+      'Mismatches that were not followed up',
+      leftOpenTexts(summary),
+      summary.checks ? undefined : '! ',
+      'info',
+    ],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(notRunText), '! ', 'info'],
     ['Incidents', summary.incidents.map(incidentText), '! '],
     ['Left out', notRun.filter((one) => one.isLeftOut).map(notRunText), 'left out: '],
