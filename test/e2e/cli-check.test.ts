@@ -164,5 +164,5 @@ test('run --baseline fails only for a check that passes on the baseline', async 
   )
   await expectExit(place, [...run, '--subject', 'lab:nodes=1'], 0)
   const red = await expectExit(place, [...run, ...lab('every-oid-text+tag-count-off')], 1)
-  expect(/^✗.*/m.exec(red)?.[0]).toContain('Wrong row count in the command tag')
+  expect(/^✗.*/m.exec(red)?.[0]).toMatch(/Protocol violation: .* counts \d+ rows? where/)
 })
