@@ -78,9 +78,9 @@ test('check passes with old bugs and fixes, and fails for a new bug in the same 
 })
 
 test('shards add up, a gate can run check, and a damaged suite is a usage error', async () => {
-  const place = newProject()
+  const place = newProject(`${SCRIPT}GRANT ALL ON t TO somebody;\n`)
   const check = ['check', '--subject', 'duckdb']
-  await expectExit(place, [...check, ...SMALL], 0)
+  expect(await expectExit(place, [...check, ...SMALL], 0)).toMatch(/corpus\/a.sql.*1 statement/)
   await expectExit(place, [...check, '--shard', '1/2', '--out', 'shards'], 0)
   await expectExit(place, ['report', 'merge', 'shards'], 3)
   await expectExit(place, [...check, '--shard', '2/2', '--out', 'shards'], 0)
@@ -99,12 +99,16 @@ test('shards add up, a gate can run check, and a damaged suite is a usage error'
   expect(await expectExit(place, ['corpus', 'list'], 0)).not.toContain('expected/')
 
   expect(await expectExit(place, [...check, '--cases', '3'], 2)).toContain('--regenerate')
+  const emptied = Object.keys(readSuite(place)).find((name) => name.endsWith('.expected'))
+  writeFileSync(join(place.folder, `corpus/expected/${emptied}`), 'goldeneye expectations 1\nend\n')
+  expect(await expectExit(place, check, 2)).toContain('is incomplete')
   const stored = Object.keys(readSuite(place)).find((name) => name.endsWith('.case.sql'))
   appendFileSync(join(place.folder, `corpus/expected/${stored}`), 'SELECT 1;\n')
   expect(await expectExit(place, check, 2)).toContain('has changed since it was recorded')
 })
 
 test.each([
+  [['--update'], 'check needs a subject', '--subject'],
   [[], 'there is no recorded suite', '--update'],
   [['--update', '--expected', 'corpus'], 'is not a recorded suite', '--expected'],
   [['--update', '--reference', 'none'], 'needs a reference', 'remove'],

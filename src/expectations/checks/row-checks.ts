@@ -138,13 +138,14 @@ function checkWholeRows(
   const rules = { profile, comparison: { ...comparison, allowed: undefined } }
   const { difference } = compareRows(mask(reference), mask(subject), rules)
   const suffix = wrong.length > 0 ? `:except-${wrong.map((at) => at + 1).join('+')}` : ''
+  const note = wrong.length > 0 ? ' (columns with wrong values are shown as NULL)' : ''
   const sides = { expected: difference?.reference ?? '', actual: difference?.subject ?? '' }
   const rows = verify(`rows${suffix}`, !difference || difference.mismatch === 'order', {
     kind: 'value',
-    title: 'Values are in the wrong rows',
+    title: `Values are in the wrong rows${note}`,
     ...sides,
   })
   if (rows.failure || !isOrdered(comparison)) return [rows]
-  const order = { kind: 'order', title: 'Wrong row order', ...sides } as const
+  const order = { kind: 'order', title: `Wrong row order${note}`, ...sides } as const
   return [rows, verify(`order${suffix}`, !difference, order)]
 }

@@ -56,7 +56,13 @@ const manifestSchema = z.object({
   skipped: z.record(z.string(), z.string()),
   cases: z.record(
     z.string().regex(CASE_NAME),
-    z.object({ workload: z.string(), index: z.number().int().nonnegative(), hash: z.string() }),
+    z.object({
+      workload: z.string(),
+      index: z.number().int().nonnegative(),
+      hash: z.string(),
+      /** The number of recorded checks. */
+      checks: z.number().int().default(0),
+    }),
   ),
 })
 

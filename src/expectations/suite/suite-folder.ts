@@ -60,9 +60,14 @@ export function readCases(folder: string, { cases, seed }: Manifest): SuiteCase[
 }
 
 /** Throws UsageError. */
-export function readExpectations(folder: string, name: string): Expectations {
+export function readExpectations(folder: string, name: string, checksMin = 0): Expectations {
   const file = join(folder, name + EXPECTED_SUFFIX)
-  return parseExpectations(readSuiteFile(file), file)
+  const expectations = parseExpectations(readSuiteFile(file), file)
+  if (expectations.size >= checksMin) return expectations
+  throw new UsageError(
+    `${file} is incomplete: expected ${checksMin} checks, got ${expectations.size}`,
+    RESTORE,
+  )
 }
 
 const RESTORE =
@@ -97,7 +102,12 @@ export function writeSuite(
     const text = printCase({ header: {}, plan })
     files.set(name + CASE_SUFFIX, text)
     files.set(name + EXPECTED_SUFFIX, printExpectations(expectations, plan))
-    entries[name] = { workload: id.workload, index: id.index, hash: shortHash(text, HASH_LENGTH) }
+    entries[name] = {
+      workload: id.workload,
+      index: id.index,
+      hash: shortHash(text, HASH_LENGTH),
+      checks: expectations.size,
+    }
   }
   if (profileText !== undefined) files.set(PROFILE_COPY, profileText)
   files.set(SUITE_MANIFEST, printManifest(settings, entries))
@@ -107,4 +117,9 @@ export function writeSuite(
       for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX])
         rmSync(join(folder, name + suffix), { force: true })
   })
+}
+
+/** The hash that the manifest stores for a case with this plan. */
+export function hashPlan(plan: Plan): string {
+  return shortHash(printCase({ header: {}, plan }), HASH_LENGTH)
 }

@@ -58,6 +58,8 @@ export function listCheckClaims(
       asked: caseCount,
       verified: cases.filter((one) => one.counts.unverified === 0).length,
       shareMin: mode === 'baseline' ? 0 : 1,
+      ...(caseCount === 0 &&
+        mode === 'check' && { because: 'this shard is empty', next: 'use fewer shards' }),
       ...(counts.unverified > 0 && { because: 'the reference failed or timed out' }),
     },
     {

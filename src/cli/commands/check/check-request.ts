@@ -43,6 +43,12 @@ export function resolveCheckRequest(given: CheckFlags) {
       'check needs a reference to know the correct results',
       'remove --reference none',
     )
+  // The default subject is the built-in lab, which would pass in place of the user's server.
+  if (flagOr(given.subject, 'subject', config.subject) === undefined)
+    throw new UsageError(
+      'check needs a subject',
+      'name your server with --subject URL, or try it with --subject lab',
+    )
   const seed = kept?.seed ?? flags.seed ?? '1'
   const timeout = flags.timeout ?? (kept && `${kept.timeoutMs}ms`)
   reportersOf(flags)

@@ -8,6 +8,7 @@ import type { CheckContext } from '../../../expectations/run-checks.js'
 import { generateCases, nameSmokeCases } from '../../../expectations/suite/generate-cases.js'
 import { extractRules } from '../../../expectations/suite/manifest.js'
 import {
+  hashPlan,
   PROFILE_COPY,
   type RecordedCase,
   readCases,
@@ -19,6 +20,7 @@ import { UsageError } from '../../../model/errors.js'
 import { withoutCapabilities } from '../../../model/without-capability.js'
 import { questionPlans } from '../../../probe/questions.js'
 import { createMasker, type Masker } from '../../../report/mask.js'
+import { plural } from '../../../report/numbers.js'
 import { isProfilePath } from '../../../targets/profile/profile-file.js'
 import type { Sides } from '../../../trial/trial.js'
 import { supportedOracles } from '../../sides/supported.js'
@@ -53,7 +55,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
       oracles: supportedOracles(opened.oracles, opened.sides, emit),
     }
     const generated = stored ?? selectGenerated(request, context.sides)
-    const own = await selectCorpus(corpus, context)
+    const own = await selectCorpus(corpus, context, request)
     const skipped = { ...generated.skipped, ...own.skipped }
     for (const [workload, because] of Object.entries(skipped))
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
@@ -129,6 +131,7 @@ function selectGenerated(
 async function selectCorpus(
   corpus: readonly CorpusCase[],
   { sides, settings }: CheckContext,
+  { flags, kept }: CheckRequest,
 ): Promise<Selection> {
   const findUnmetNeed = await needsOf(
     corpus.map(({ loaded }) => loaded.needs),
@@ -140,7 +143,12 @@ async function selectCorpus(
   for (const { loaded, ...one } of corpus) {
     const reason =
       one.plan.steps.length === 0 ? 'the file has no statement to run' : findUnmetNeed(loaded.needs)
-    if (reason === undefined) cases.push({ ...one, origin: 'fixed' })
+    const isUnchanged = kept?.cases[one.name]?.hash === hashPlan(one.plan)
+    const previous = isUnchanged ? readPrevious(flags.expected, one.name) : undefined
+    for (const [at, input] of loaded.skipped.entries())
+      skipped[`${one.id.workload} (part ${at + 1})`] =
+        `${plural(input.count, 'statement')}: ${input.reason}`
+    if (reason === undefined) cases.push({ ...one, origin: 'fixed', previous })
     else skipped[one.id.workload] = reason
   }
   return { cases, skipped }

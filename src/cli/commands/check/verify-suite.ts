@@ -20,7 +20,7 @@ export async function prepareVerification(
   const { expected: source, strict: isStrict } = flags
   const all = readCases(source, manifest).map((one) => ({
     ...one,
-    expectations: readExpectations(source, one.name),
+    expectations: readExpectations(source, one.name, manifest.cases[one.name]?.checks),
   }))
   for (const { name, plan } of all) refuseWithoutSecret(name, plan.steps)
   const { part = 1, of = 1 } = search.shard ?? {}

@@ -6,6 +6,8 @@ export const CHECK: Verbs = {
     says: 'run a recorded suite, and fail only if something got worse',
     flags: {
       ...TARGETS,
+      '--subject <target>':
+        'the server to test: a URL, a configured name or any other target (required)',
       Checking: '',
       '--expected <folder>': { says: 'the folder of the suite', usual: 'corpus/expected' },
       '--strict': 'also fail on fixes, changed wrong results and flaky failures',
