@@ -89,7 +89,7 @@ test('a finding is accepted, counted and no finding any more, until it is stale'
   const accepted = readFileSync(path.trim(), 'utf8')
   expect(accepted).toContain('-- known: https://example.org/7\n-- reason: old clients\n')
   expect(accepted).toContain('-- expires: 2020-01-01\n-- applies: profile=lab\n')
-  expect(accepted).toMatch(/^-- match: .* shows="VARCHAR: empty became NULL"$/m)
+  expect(accepted).toMatch(/^-- match: .* shows="VARCHAR: empty became NULL" edge="empty"$/m)
   expect(accepted).toMatch(/^SELECT '' AS empty;$/m)
   expect(await add({ issue: '#8', reason: 'again' })).toEqual([
     0,

@@ -54,6 +54,11 @@ describe('invariants', () => {
       verdict(broken(1, 'S5', '7', 'snapshot 7: 1 snapshots and 0 rows of changes')),
     ).toMatchInlineSnapshot(`
         {
+          "code": "catalog-invariant",
+          "facts": {
+            "detail": "every snapshot has exactly one row of changes, and no row of changes is behind the newest snapshot; seen behind step 2 in session a",
+            "variant": "S5",
+          },
           "ignored": [],
           "kind": "mismatch",
           "mismatch": "invariant",
