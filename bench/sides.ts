@@ -2,8 +2,8 @@ import { ORACLES } from '../src/cli/registry.js'
 import { type OpenedSides, openSides } from '../src/cli/sides/sides.js'
 import { clock, nextScope } from '../src/cli/surroundings.js'
 import { parseTargetSpec, type TargetSpec } from '../src/config/target-spec.js'
-import type { Investigation } from '../src/findings/investigate/investigate.js'
 import { duckdbGrammar } from '../src/targets/duckdb/grammar.js'
+import type { Investigation } from '../src/triage/investigate/investigate.js'
 
 type OnIncident = Parameters<typeof openSides>[1]
 

@@ -25,8 +25,8 @@ const PROGRAMS = [
   'src/cli/main.ts',
   'src/cli/commands/shadow/compare-main.ts',
   'src/targets/duckdb/child.ts',
-  'src/targets/lab/node-main.ts',
-  'src/targets/lab/daemon-main.ts',
+  'src/lab/node-main.ts',
+  'src/lab/daemon-main.ts',
 ]
 
 /** Stay packages of their own: they bring binaries or workers, or a user's workload imports the same one. */

@@ -16,13 +16,13 @@ const LAYERS = [
   ['wire'],
   ['faults'],
   ['targets'],
-  ['cases'],
-  ['corpus', 'execute', 'judge', 'record', 'reduce', 'report'],
+  ['cases', 'lab'],
+  ['corpus', 'execute', 'judge', 'reduce', 'report'],
   ['building-blocks.ts'],
   ['trial'],
-  ['findings'],
-  ['campaign', 'config', 'probe'],
-  ['expectations'],
+  ['triage'],
+  ['config', 'probe', 'runner'],
+  ['expectations', 'traffic'],
   ['cli'],
   ['index.ts'],
 ] as const
@@ -32,7 +32,7 @@ const FOLDERS = LAYERS.flat().filter((name) => !name.endsWith('.ts'))
 /** Packages that only some folders may import. */
 const FENCES: Readonly<Record<string, readonly string[]>> = {
   pg: ['src/targets/postgres-protocol', 'bench', 'test'],
-  '@duckdb/node-api': ['src/targets/duckdb', 'src/targets/lab', 'bench', 'test'],
+  '@duckdb/node-api': ['src/targets/duckdb', 'src/lab', 'bench', 'test'],
   'fast-check': ['src/generate', 'src/model', 'workloads', 'test'],
   kysely: ['src/generate', 'workloads', 'test'],
   pino: ['src/cli', 'test'],
@@ -108,7 +108,7 @@ test.each(Object.entries(FENCES))('%s stays behind its fence', (name, folders) =
 
 test('time, randomness and the environment come in as arguments', () => {
   const own = sources('src', 'workloads', 'oracles').filter(
-    (file) => !/^src\/(cli|config|targets\/lab)\//.test(file),
+    (file) => !/^src\/(cli|config|lab)\//.test(file),
   )
   const reaching = own.filter((file) =>
     /\b(Math\.random|Date\.now|process\.env)\b/.test(

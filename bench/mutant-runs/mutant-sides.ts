@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { OpenedSides } from '../../src/cli/sides/sides.js'
 import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.js'
 import { clusterFault, type MutantName } from '../../src/faults/mutants.js'
-import { type Lab, startLab } from '../../src/targets/lab/lab.js'
+import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { Sides } from '../../src/trial/trial.js'
 import { type Around, openBoth } from '../sides.js'
 

@@ -1,6 +1,6 @@
-import { hasUnrepeated } from '../findings/attribution/reference-stability.js'
 import { isOfRows } from '../model/gravity.js'
 import type { Plan } from '../model/plan.js'
+import { hasUnrepeated } from '../triage/attribution/reference-stability.js'
 import type { CheckResults } from './checks/check-result.js'
 import { type Expectations, recordExpectations } from './expectation.js'
 import {

@@ -1,5 +1,5 @@
-import { caseFinished } from '../campaign/events/case-events.js'
 import type { EventBody } from '../report/events.js'
+import { caseFinished } from '../runner/events/case-events.js'
 import { describeCheckedCase } from './case-event.js'
 import type { CaseVerdict } from './check-case.js'
 import { formatCheckId } from './checks/check-result.js'

@@ -1,6 +1,6 @@
-import { judgedAsRepeated } from '../findings/attribution/reference-stability.js'
-import type { Investigation } from '../findings/investigate/investigate.js'
 import type { Plan } from '../model/plan.js'
+import { judgedAsRepeated } from '../triage/attribution/reference-stability.js'
+import type { Investigation } from '../triage/investigate/investigate.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import { untilReached } from '../trial/until-reached.js'
 import type { CheckResults } from './checks/check-result.js'

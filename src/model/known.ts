@@ -11,7 +11,7 @@ export interface Known {
   /** All of these conditions must hold. Without any, the known difference applies everywhere. */
   readonly applies: readonly KnownCondition[]
   readonly match: KnownMatch
-  /** Those of its finding (findings/identity/answers-id.ts). What gives the same ones again need not be reduced. */
+  /** Those of its finding (triage/identity/answers-id.ts). What gives the same ones again need not be reduced. */
   readonly answers?: readonly string[]
   /** Further types whose values its finding has shown to be unreadable, each as `wayText` writes it. */
   readonly also?: readonly string[]
@@ -33,9 +33,9 @@ export interface KnownMatch {
   readonly skeleton: string
   /** The distinct types of the statement's columns and parameters, in order of appearance. */
   readonly types?: readonly string[]
-  /** How the answers differ (findings/identity/difference-pattern.ts): `DOUBLE: rounded`. */
+  /** How the answers differ (triage/identity/difference-pattern.ts): `DOUBLE: rounded`. */
   readonly shows?: string
-  /** The class of the expected value, such as `BC` (findings/accepted/edge-value.ts). Absent: any value. */
+  /** The class of the expected value, such as `BC` (triage/accepted/edge-value.ts). Absent: any value. */
   readonly edge?: string
   /** Absent: in every format. */
   readonly format?: ValueFormat
@@ -43,7 +43,7 @@ export interface KnownMatch {
   readonly limit?: string
   /** The missing object that an error names. Digits are `n`, as in `inlined_n`: an endpoint may number such names. */
   readonly missing?: string
-  /** What changes between two versions of DuckDB (findings/identity/change-text.ts): `an error: Binder Error: ...`. */
+  /** What changes between two versions of DuckDB (triage/identity/change-text.ts): `an error: Binder Error: ...`. */
   readonly change?: string
   /** Operators and functions that the statement has, such as `~`. */
   readonly uses?: readonly string[]

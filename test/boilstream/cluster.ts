@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type PgServer, startPgServer } from '../../src/targets/lab/pgwire/server.js'
+import { type PgServer, startPgServer } from '../../src/lab/pgwire/server.js'
 import { CERTIFIED_HOST, makeCertificate } from '../postgres/certificate.js'
-import { passwordsOf } from '../unit/targets/lab/pgwire/scram.js'
+import { passwordsOf } from '../unit/lab/pgwire/scram.js'
 import { Door, type DoorOptions } from './door.js'
 import { BoilStreamNode } from './node.js'
 

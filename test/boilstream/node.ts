@@ -1,7 +1,7 @@
 import { DuckDBInstance } from '@duckdb/node-api'
+import { type Engine, EngineError, type EngineSession } from '../../src/lab/engine.js'
+import { LocalSession } from '../../src/lab/local/session.js'
 import { keepByteOrderMarks } from '../../src/targets/duckdb/node-api-fixes.js'
-import { type Engine, EngineError, type EngineSession } from '../../src/targets/lab/engine.js'
-import { LocalSession } from '../../src/targets/lab/local/session.js'
 import { BoilStreamSession, USER_SCHEMA } from './session.js'
 
 /** `memory` is there for everybody; the others are a user's lakes, of which one feeds topics. */

@@ -1,10 +1,6 @@
-import {
-  EngineError,
-  type EngineParameter,
-  type EngineResult,
-} from '../../src/targets/lab/engine.js'
-import type { LocalSession } from '../../src/targets/lab/local/session.js'
-import { PassingSession } from '../../src/targets/lab/passing-session.js'
+import { EngineError, type EngineParameter, type EngineResult } from '../../src/lab/engine.js'
+import type { LocalSession } from '../../src/lab/local/session.js'
+import { PassingSession } from '../../src/lab/passing-session.js'
 
 /** The schema that the server makes for a user, and puts in front of the search path. */
 export const USER_SCHEMA = 'user_1'

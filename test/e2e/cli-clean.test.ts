@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { startLab } from '../../src/targets/lab/lab.js'
+import { startLab } from '../../src/lab/lab.js'
 import { readOwnName, scopeName } from '../../src/targets/own-names.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {

@@ -2,7 +2,7 @@ import { createServer as createHttpServer, type Server as HttpServer } from 'nod
 import { type AddressInfo, connect, createServer, type Server } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import { freePorts } from '../../src/targets/processes/free-ports.js'
-import { passwordsOf } from '../unit/targets/lab/pgwire/scram.js'
+import { passwordsOf } from '../unit/lab/pgwire/scram.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectMistake, goldeneye, newPlace, start } from './cli.js'
 

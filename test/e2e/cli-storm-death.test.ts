@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { startLab } from '../../src/targets/lab/lab.js'
+import { startLab } from '../../src/lab/lab.js'
 import { eventsOf, newPlace, start, until } from './cli.js'
 
 test('a server that ends in a storm and stays away is a finding, beside what was waited for', async () => {

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgres } from '../postgres/server.js'
-import { startTestServer } from '../unit/targets/lab/pgwire/harness.js'
+import { startTestServer } from '../unit/lab/pgwire/harness.js'
 import { goldeneye, newPlace } from './cli.js'
 import { changes, type Dialect, DUCKDB, everythingOn, giveUserData, POSTGRES } from './user-data.js'
 

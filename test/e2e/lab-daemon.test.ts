@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { labAct, labDown, labStatus, labUp } from '../../src/lab/daemon.js'
 import { UsageError } from '../../src/model/errors.js'
-import { labAct, labDown, labStatus, labUp } from '../../src/targets/lab/daemon.js'
 
 let directory: string
 

@@ -1,9 +1,9 @@
 import pLimit from 'p-limit'
 import { onTestFinished } from 'vitest'
 import { NO_MUTATIONS } from '../../src/faults/mutants.js'
-import type { EngineSession } from '../../src/targets/lab/engine.js'
-import { openLocalEngine } from '../../src/targets/lab/local-engine.js'
-import { startPgServer } from '../../src/targets/lab/pgwire/server.js'
+import type { EngineSession } from '../../src/lab/engine.js'
+import { openLocalEngine } from '../../src/lab/local-engine.js'
+import { startPgServer } from '../../src/lab/pgwire/server.js'
 import { ProtocolError } from '../../src/wire/server/protocol-error.js'
 
 /** How such a server answers a statement that fails, and to whom it reports a transaction. */

@@ -5,9 +5,9 @@ import { constants } from '../../oracles/constants/constants.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import { ORACLES } from '../../src/cli/registry.js'
 import type { MutantName } from '../../src/faults/mutants.js'
-import { investigate } from '../../src/findings/investigate/investigate.js'
 import { statementsOf } from '../../src/model/plan.js'
 import { absentTarget } from '../../src/targets/absent.js'
+import { investigate } from '../../src/triage/investigate/investigate.js'
 import { mismatchesOf, tryPlan } from '../../src/trial/trial.js'
 
 let mutants: MutantSides

@@ -3,14 +3,14 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { acknowledgedWrites } from '../../oracles/acknowledged-writes/acknowledged-writes.js'
 import { MUTANTS, type MutantName } from '../../src/faults/mutants.js'
-import { KnownDifferences } from '../../src/findings/accepted/known-differences.js'
-import { oneAfterAnother } from '../../src/findings/investigate/lockstep.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { MismatchKind } from '../../src/model/verdict.js'
+import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
+import { oneAfterAnother } from '../../src/triage/investigate/lockstep.js'
 import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
-import { type Lie, lyingTarget } from '../unit/campaign/lying-target.js'
+import { type Lie, lyingTarget } from '../unit/runner/lying-target.js'
 
 const BURST_MUTANTS = MUTANTS.filter(({ area }) => area === 'writes')
 

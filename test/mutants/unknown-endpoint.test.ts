@@ -4,9 +4,9 @@ import { type OpenedSides, openSides } from '../../src/cli/sides/sides.js'
 import { clock, nextScope } from '../../src/cli/surroundings.js'
 import { parseTargetSpec } from '../../src/config/target-spec.js'
 import { type MutantName, NO_MUTATIONS } from '../../src/faults/mutants.js'
+import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { Plan } from '../../src/model/plan.js'
 import { statement } from '../../src/model/statement.js'
-import { type Lab, startLab } from '../../src/targets/lab/lab.js'
 import { execute, type TrialSettings } from '../../src/trial/trial.js'
 
 /** A value of every type that clients parse, one column to a statement, and then errors of several classes. */

@@ -6,10 +6,10 @@ import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.j
 import { MUTANTS, type MutantName, NO_MUTATIONS } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
+import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { History } from '../../src/model/history.js'
 import type { Plan, Step } from '../../src/model/plan.js'
 import type { Verdict } from '../../src/model/verdict.js'
-import { type Lab, startLab } from '../../src/targets/lab/lab.js'
 import { execute, type TrialSettings } from '../../src/trial/trial.js'
 import { types } from '../../workloads/types/types.js'
 

@@ -4,8 +4,6 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import pg from 'pg'
 import { afterAll, assert, beforeAll, describe, expect, test, vi } from 'vitest'
-import { proveDistinct } from '../../src/campaign/shadow/distinct-databases.js'
-import { Footprints } from '../../src/campaign/shadow/footprints.js'
 import { openOwnLink } from '../../src/cli/commands/shadow/servers.js'
 import { addressOf } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
@@ -13,6 +11,8 @@ import {
   type PostgresCluster,
   startPostgresCluster,
 } from '../../src/targets/postgres-server/cluster.js'
+import { proveDistinct } from '../../src/traffic/shadow/distinct-databases.js'
+import { Footprints } from '../../src/traffic/shadow/footprints.js'
 import { newPlace, type Place, start, until } from '../e2e/cli.js'
 import { makeCertificate } from './certificate.js'
 import { PGBOUNCER, startPgBouncer } from './pgbouncer.js'

@@ -5,7 +5,7 @@ import { corpusCheck } from '../../src/cli/commands/corpus/corpus-check.js'
 import { corpusList } from '../../src/cli/commands/corpus/corpus-list.js'
 import { replay } from '../../src/cli/commands/replay/replay.js'
 import { FeatureIndex, keyOf } from '../../src/corpus/minimize/feature-index.js'
-import { type Lab, startLab } from '../../src/targets/lab/lab.js'
+import { type Lab, startLab } from '../../src/lab/lab.js'
 import { newFolder, printedBy, storedCopy, storedPath, storedText } from './stored.js'
 
 const CORPUS = storedPath('corpus')

@@ -2,9 +2,6 @@ import { resolve } from 'node:path'
 import { parseCount } from '../../config/duration.js'
 import { duckdbTarget, LAB_NODES_MAX, parseTargetSpec } from '../../config/target-spec.js'
 import { parseMutants } from '../../faults/stack.js'
-import { UsageError } from '../../model/errors.js'
-import { unknownName } from '../../model/nearest.js'
-import { plural } from '../../report/numbers.js'
 import {
   LAB_ACTIONS,
   type LabAction,
@@ -13,7 +10,10 @@ import {
   labDown,
   labStatus,
   labUp,
-} from '../../targets/lab/daemon.js'
+} from '../../lab/daemon.js'
+import { UsageError } from '../../model/errors.js'
+import { unknownName } from '../../model/nearest.js'
+import { plural } from '../../report/numbers.js'
 import { noteLine, printLine } from '../output/lines.js'
 import { libraryFor } from '../sides/duckdb-side.js'
 import type { GivenFlags } from './flags.js'

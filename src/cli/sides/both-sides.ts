@@ -1,7 +1,7 @@
 import type { SideSpecs } from '../../config/settings.js'
-import type { Investigation } from '../../findings/investigate/investigate.js'
 import type { Case } from '../../model/case.js'
 import type { Oracle } from '../../model/verdict.js'
+import type { Investigation } from '../../triage/investigate/investigate.js'
 import { repeatCase } from '../../trial/repeat.js'
 import { type Trial, tryPlan } from '../../trial/trial.js'
 import { interruptible } from '../interrupt.js'

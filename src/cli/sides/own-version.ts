@@ -1,8 +1,8 @@
 import type { TargetSpec } from '../../config/target-spec.js'
-import type { ReferenceVariant } from '../../findings/attribution/reference-stability.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
 import { installedDuckDB } from '../../targets/duckdb/installed.js'
 import type { DuckDBWithin } from '../../targets/postgres-protocol/duckdb-within.js'
+import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
 import { libraryFor, openDuckDBSide } from './duckdb-side.js'
 import type { SideEnvironment } from './opened-side.js'
 

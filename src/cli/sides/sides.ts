@@ -1,7 +1,6 @@
 import { givenSecret } from '../../config/secret.js'
 import type { SideSpecs } from '../../config/settings.js'
 import { isOfOthers, type TargetSpec } from '../../config/target-spec.js'
-import type { ReferenceVariant } from '../../findings/attribution/reference-stability.js'
 import type { Profile } from '../../model/profile.js'
 import type { ServerLog } from '../../model/server-report.js'
 import type { Target } from '../../model/target.js'
@@ -10,6 +9,7 @@ import type { ContainmentRules } from '../../targets/containment/containment.js'
 import type { EndpointCare } from '../../targets/postgres-protocol/endpoint-care.js'
 import { ownFolder } from '../../targets/processes/own-folder.js'
 import type { Patience } from '../../targets/until-back.js'
+import type { ReferenceVariant } from '../../triage/attribution/reference-stability.js'
 import {
   differingSettings,
   mergeFunctions,

@@ -1,8 +1,8 @@
-import { type CapabilityRequirements, supportsOf } from '../../campaign/requirements.js'
 import type { Capability } from '../../model/profile.js'
 import type { Oracle } from '../../model/verdict.js'
 import { withoutCapabilities } from '../../model/without-capability.js'
 import type { EventBody } from '../../report/events.js'
+import { type CapabilityRequirements, supportsOf } from '../../runner/requirements.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { Sides } from '../../trial/trial.js'
 

@@ -1,6 +1,6 @@
-import { REDUCE_EXECUTIONS_MAX } from '../../findings/investigate/shrink.js'
 import { type Plan, statementAt } from '../../model/plan.js'
 import { type Reduction, reduceCase } from '../../reduce/reduce.js'
+import { REDUCE_EXECUTIONS_MAX } from '../../triage/investigate/shrink.js'
 import { formatCheckId } from '../checks/check-result.js'
 import {
   type CheckContext,

@@ -1,9 +1,9 @@
-import { differencesIn } from '../../findings/differences.js'
-import { findingEvents } from '../../findings/finding-events.js'
-import { answersId } from '../../findings/identity/answers-id.js'
-import { buildUnreduced } from '../../findings/unreduced.js'
 import type { CaseId } from '../../model/plan.js'
 import type { EventBody } from '../../report/events.js'
+import { differencesIn } from '../../triage/differences.js'
+import { findingEvents } from '../../triage/finding-events.js'
+import { answersId } from '../../triage/identity/answers-id.js'
+import { buildUnreduced } from '../../triage/unreduced.js'
 import type { Sides } from '../../trial/trial.js'
 import type { CaseVerdict } from '../check-case.js'
 

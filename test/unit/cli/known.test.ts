@@ -15,7 +15,7 @@ import { knownCheck } from '../../../src/cli/commands/known/known-check.js'
 import { readKnownFolder } from '../../../src/cli/commands/known/known-folder.js'
 import { knownList } from '../../../src/cli/commands/known/known-list.js'
 import { replay } from '../../../src/cli/commands/replay/replay.js'
-import { type Lab, startLab } from '../../../src/targets/lab/lab.js'
+import { type Lab, startLab } from '../../../src/lab/lab.js'
 import { printedBy } from '../../promises/stored.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-known-cli-'))

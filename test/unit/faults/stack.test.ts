@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { parseMutants } from '../../../src/faults/stack.js'
-import { cellsOf, query, RawClient, startTestServer } from '../targets/lab/pgwire/harness.js'
+import { cellsOf, query, RawClient, startTestServer } from '../lab/pgwire/harness.js'
 
 test.each([
   ['nan-as-null', ['null', '', 't']],

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { maskCells } from '../../../src/findings/masks/mask-cells.js'
 import { compareRows } from '../../../src/judge/rows/compare-rows.js'
 import type { Row, Rows } from '../../../src/model/outcome.js'
 import { generic } from '../../../src/targets/profile/generic.js'
+import { maskCells } from '../../../src/triage/masks/mask-cells.js'
 import { holdsBytes } from '../../../src/values/postgres/cell-encoding.js'
 
 const RULES = { comparison: { rows: 'bag', because: 'a test' }, profile: generic } as const

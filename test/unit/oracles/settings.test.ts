@@ -5,8 +5,8 @@ import type { Target } from '../../../src/model/target.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
-import { type Lie, lyingTarget } from '../campaign/lying-target.js'
-import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { type Lie, lyingTarget } from '../runner/lying-target.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('settings')
 

@@ -6,7 +6,7 @@ import { statement } from '../../../src/model/statement.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { profileNamed } from '../../../src/targets/profile/named.js'
-import { passwordsOf } from './lab/pgwire/scram.js'
+import { passwordsOf } from '../lab/pgwire/scram.js'
 import { startServer } from './lab-server.js'
 
 const open = (url: string) =>

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { NodeProcess } from '../../../src/targets/lab/node-process.js'
+import { NodeProcess } from '../../../src/lab/node-process.js'
 import { openServerLog } from '../../../src/targets/server-log/server-log.js'
 
 const { platform } = process

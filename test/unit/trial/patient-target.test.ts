@@ -3,7 +3,7 @@ import { Interrupted, TargetLost } from '../../../src/model/errors.js'
 import type { Target } from '../../../src/model/target.js'
 import { AWAY_MS_MAX } from '../../../src/targets/until-back.js'
 import { PatientTarget } from '../../../src/trial/patient-target.js'
-import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const both = twoDuckDBs('patient')
 

@@ -4,7 +4,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { whyUnreadable } from '../../../src/trial/unreadable.js'
-import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const sides = twoDuckDBs('unreadable')
 

@@ -1,9 +1,9 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll } from 'vitest'
+import { wireType } from '../../../src/lab/pgwire/formats/wire-type.js'
 import type { Cell, DeclaredType, Rows } from '../../../src/model/outcome.js'
 import { columnsOf } from '../../../src/targets/duckdb/describe.js'
 import { readResult, rowsOf } from '../../../src/targets/duckdb/read-result.js'
-import { wireType } from '../../../src/targets/lab/pgwire/formats/wire-type.js'
 
 /** One column of a result: what DuckDB says in process, and what the lab's own encoders send. */
 export interface WireColumn {

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { catalogConvergence } from '../../../oracles/catalog-convergence/catalog-convergence.js'
 import { noStall } from '../../../oracles/no-stall/no-stall.js'
 import { sessionIsolation } from '../../../oracles/session-isolation/session-isolation.js'
-import { clientLoad } from '../../../src/campaign/events/client-load.js'
 import { planOf } from '../../../src/generate/sample.js'
+import { clientLoad } from '../../../src/runner/events/client-load.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { attachStormAtOnce } from '../../../workloads/attach-storm/at-once/at-once.js'
-import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const SESSIONS = 5
 const sides = twoDuckDBs('storm')

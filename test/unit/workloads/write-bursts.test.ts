@@ -5,7 +5,7 @@ import { writesIn } from '../../../src/judge/answered-writes.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { tryPlan } from '../../../src/trial/trial.js'
 import { writeBursts } from '../../../workloads/write-bursts/write-bursts.js'
-import { twoDuckDBs } from '../campaign/two-duckdbs.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
 
 const sides = twoDuckDBs('bursts')
 const programs = new Map(writeBursts.programs?.map((one) => [one.name, one]))

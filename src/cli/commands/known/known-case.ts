@@ -1,10 +1,5 @@
 import { parseCase } from '../../../cases/case-file.js'
 import { causeOf } from '../../../compat/diagnoses.js'
-import { causeMatch } from '../../../findings/accepted/cause-match.js'
-import { habitMatch } from '../../../findings/accepted/habit-match.js'
-import type { KnownCase } from '../../../findings/accepted/load.js'
-import type { DifferenceKey } from '../../../findings/identity/difference-key.js'
-import { WriteKind } from '../../../findings/identity/write-kind.js'
 import type { Case } from '../../../model/case.js'
 import type { Known, KnownMatch } from '../../../model/known.js'
 import type { TargetFacts } from '../../../model/target.js'
@@ -15,6 +10,11 @@ import { readRun } from '../../../report/render.js'
 import type { RunSummary } from '../../../report/summary.js'
 import { titleOf } from '../../../report/words.js'
 import { skeleton } from '../../../sql/skeleton.js'
+import { causeMatch } from '../../../triage/accepted/cause-match.js'
+import { habitMatch } from '../../../triage/accepted/habit-match.js'
+import type { KnownCase } from '../../../triage/accepted/load.js'
+import type { DifferenceKey } from '../../../triage/identity/difference-key.js'
+import { WriteKind } from '../../../triage/identity/write-kind.js'
 
 interface RecordedFinding {
   readonly finding: FindingSummary

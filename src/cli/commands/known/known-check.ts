@@ -4,16 +4,6 @@ import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import type { Config } from '../../../config/config.js'
 import { parseCount } from '../../../config/duration.js'
 import { reportsFolder, resolveSearch, resolveSides } from '../../../config/settings.js'
-import { covers } from '../../../findings/accepted/covers.js'
-import {
-  complaintsOf,
-  type KnownDifferenceHealth,
-  type ReviewReason,
-} from '../../../findings/accepted/health.js'
-import { KnownDifferences } from '../../../findings/accepted/known-differences.js'
-import { isExpired, notHere } from '../../../findings/accepted/known-events.js'
-import type { KnownCase } from '../../../findings/accepted/load.js'
-import { differencesIn } from '../../../findings/differences.js'
 import { TargetLost, UsageError } from '../../../model/errors.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { RunEvent } from '../../../report/events.js'
@@ -21,6 +11,16 @@ import { type KnownUse, knownUse } from '../../../report/known.js'
 import { plural } from '../../../report/numbers.js'
 import { readEvents } from '../../../report/read-events.js'
 import { visible } from '../../../report/visible.js'
+import { covers } from '../../../triage/accepted/covers.js'
+import {
+  complaintsOf,
+  type KnownDifferenceHealth,
+  type ReviewReason,
+} from '../../../triage/accepted/health.js'
+import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
+import { isExpired, notHere } from '../../../triage/accepted/known-events.js'
+import type { KnownCase } from '../../../triage/accepted/load.js'
+import { differencesIn } from '../../../triage/differences.js'
 import { mismatchOf, tryPlan } from '../../../trial/trial.js'
 import { EXIT } from '../../exit.js'
 import { requireEvidence } from '../../output/verdict.js'

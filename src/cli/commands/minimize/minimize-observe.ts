@@ -1,10 +1,3 @@
-import { eachInLanes } from '../../../campaign/each-in-lanes.js'
-import {
-  functionNames,
-  type ObserveSettings,
-  observePlan,
-  timePlan,
-} from '../../../campaign/observe.js'
 import { loadCase } from '../../../cases/import/load.js'
 import type { SideSpecs } from '../../../config/settings.js'
 import { FEATURE_VERSION, featuresOf } from '../../../corpus/features/case-features.js'
@@ -17,6 +10,13 @@ import { isTimeout } from '../../../model/outcome.js'
 import { statementsOf } from '../../../model/plan.js'
 import type { Target } from '../../../model/target.js'
 import { inTenths } from '../../../report/numbers.js'
+import { eachInLanes } from '../../../runner/each-in-lanes.js'
+import {
+  functionNames,
+  type ObserveSettings,
+  observePlan,
+  timePlan,
+} from '../../../runner/observe.js'
 import { installedDuckDB } from '../../../targets/duckdb/installed.js'
 import { probeProgress } from '../../output/probe-progress.js'
 import { type OpenedSides, openSides } from '../../sides/sides.js'

@@ -1,10 +1,10 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
-import type { ReductionJournal } from '../../../findings/investigate/shrink.js'
 import { UsageError } from '../../../model/errors.js'
 import { writeOrRefuse } from '../../../model/not-written.js'
 import { shortHash } from '../../../model/short-hash.js'
 import type { CandidateResult } from '../../../reduce/search.js'
+import type { ReductionJournal } from '../../../triage/investigate/shrink.js'
 
 /** What the answers of a journal depend on. They are used again only where all of this is the same. */
 export interface ReduceJournalKey {

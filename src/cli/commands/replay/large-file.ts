@@ -1,7 +1,4 @@
 import { existsSync, statSync } from 'node:fs'
-import { FileLog } from '../../../campaign/windows/file-log.js'
-import { replayWindows, type WindowsProgress } from '../../../campaign/windows/replay-windows.js'
-import { Totals } from '../../../campaign/windows/totals.js'
 import {
   type CaseStream,
   isStreamed,
@@ -14,6 +11,9 @@ import { textSize } from '../../../files/stream-text.js'
 import { Interrupted, TargetLost, UsageError } from '../../../model/errors.js'
 import type { EventBody } from '../../../report/events.js'
 import { formatCount, formatRate, percent, plural } from '../../../report/numbers.js'
+import { FileLog } from '../../../runner/windows/file-log.js'
+import { replayWindows, type WindowsProgress } from '../../../runner/windows/replay-windows.js'
+import { Totals } from '../../../runner/windows/totals.js'
 import { noteLine } from '../../output/lines.js'
 import { clock } from '../../surroundings.js'
 import { ChangedLines } from '../upgrade/changes.js'

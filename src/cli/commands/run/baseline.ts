@@ -1,7 +1,7 @@
-import type { CampaignSettings } from '../../../campaign/campaign.js'
 import { BaselineJudge } from '../../../expectations/baseline-judge.js'
 import { applyRecordedRules, extractRules } from '../../../expectations/suite/manifest.js'
 import type { EventBody } from '../../../report/events.js'
+import type { CampaignSettings } from '../../../runner/campaign.js'
 import { PatientTarget } from '../../../trial/patient-target.js'
 import type { Sides } from '../../../trial/trial.js'
 import type { OpenedSides } from '../../sides/sides.js'

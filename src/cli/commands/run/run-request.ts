@@ -1,13 +1,5 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import {
-  type Guidance,
-  NO_GUIDANCE,
-  printGuidance,
-  readGuidance,
-} from '../../../campaign/guidance/guidance-file.js'
-import type { Learned } from '../../../campaign/guidance/learned.js'
-import { supportsOf } from '../../../campaign/requirements.js'
 import { loadConfig } from '../../../config/config.js'
 import { configFromEnvironment } from '../../../config/find-config.js'
 import { resolveSearch, resolveSides, type SearchSettings } from '../../../config/settings.js'
@@ -16,6 +8,14 @@ import type { Plan } from '../../../model/plan.js'
 import type { Profile } from '../../../model/profile.js'
 import type { Workload } from '../../../model/workload.js'
 import { questionPlans } from '../../../probe/questions.js'
+import {
+  type Guidance,
+  NO_GUIDANCE,
+  printGuidance,
+  readGuidance,
+} from '../../../runner/guidance/guidance-file.js'
+import type { Learned } from '../../../runner/guidance/learned.js'
+import { supportsOf } from '../../../runner/requirements.js'
 import type { RunRecord } from '../../output/record.js'
 import { allOracles, allWorkloads, pick } from '../../registry.js'
 import { areForClients, withClients } from '../../sides/lake-run.js'

@@ -1,9 +1,6 @@
-import type { Ask } from '../../../campaign/shadow/user-tables.js'
-import { WriteGuard } from '../../../campaign/shadow/write-guard.js'
 import { endpointOf, type SideSpecs } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import type { TargetFacts } from '../../../model/target.js'
-import { connectUpstream, listHosts, selectHost } from '../../../record/upstream.js'
 import { duckdbVersionIn } from '../../../targets/duckdb/version.js'
 import { firstCell } from '../../../targets/first-cell.js'
 import { ConnectFailure } from '../../../targets/postgres-protocol/connection/connect-failure.js'
@@ -13,6 +10,9 @@ import {
   addressOf,
   type ConnectionSettings,
 } from '../../../targets/postgres-protocol/settings/connection-settings.js'
+import { connectUpstream, listHosts, selectHost } from '../../../traffic/proxy/upstream.js'
+import type { Ask } from '../../../traffic/shadow/user-tables.js'
+import { WriteGuard } from '../../../traffic/shadow/write-guard.js'
 import { noteLine } from '../../output/lines.js'
 import { awaitEndpoints } from '../../sides/await-endpoints.js'
 import { endpointsOf } from '../../sides/pg-side.js'

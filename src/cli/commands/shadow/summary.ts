@@ -1,6 +1,6 @@
-import type { ShadowResult } from '../../../campaign/shadow/shadow.js'
 import type { Claim } from '../../../report/events.js'
 import { formatCount, plural } from '../../../report/numbers.js'
+import type { ShadowResult } from '../../../traffic/shadow/shadow.js'
 
 const TABLES_NAMED_MAX = 20
 

@@ -1,5 +1,5 @@
 import { UsageError } from '../../../model/errors.js'
-import type { TrafficPlace } from '../../../record/traffic/format.js'
+import type { TrafficPlace } from '../../../traffic/stream/format.js'
 import type { GivenFlags } from '../flags.js'
 
 /** What the process that forwards tells the one that compares. */

@@ -1,9 +1,9 @@
-import type { ChangedStep } from '../../../campaign/changes/all-changes.js'
-import type { WindowDifference } from '../../../campaign/windows/replay-windows.js'
-import { causesIn, causeText } from '../../../findings/accepted/cause-match.js'
-import { differenceKeyOf } from '../../../findings/identity/difference-key.js'
 import type { KnownMatch } from '../../../model/known.js'
 import type { EventBody } from '../../../report/events.js'
+import type { ChangedStep } from '../../../runner/changes/all-changes.js'
+import type { WindowDifference } from '../../../runner/windows/replay-windows.js'
+import { causesIn, causeText } from '../../../triage/accepted/cause-match.js'
+import { differenceKeyOf } from '../../../triage/identity/difference-key.js'
 import type { ReplayRun } from '../replay/replay-run.js'
 
 /** More places than this are no list for a reader. */

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { parseCase } from '../../../../src/cases/case-file.js'
 import { exportScript } from '../../../../src/cases/export/script.js'
 import type { MutantName } from '../../../../src/faults/mutants.js'
-import { openLocalEngine } from '../../../../src/targets/lab/local-engine.js'
-import { startPgServer } from '../../../../src/targets/lab/pgwire/server.js'
+import { openLocalEngine } from '../../../../src/lab/local-engine.js'
+import { startPgServer } from '../../../../src/lab/pgwire/server.js'
 import { COMMON_TYPES, spellings } from '../../../../src/types/profile-oids.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-script-test-'))

@@ -7,7 +7,6 @@ import { exportTest } from '../../../../src/cases/export/test.js'
 import { recordText, resultLines } from '../../../../src/cases/export/test-result.js'
 import { convertSqlLogicTest } from '../../../../src/cases/import/sqllogictest/convert.js'
 import { executePlan } from '../../../../src/execute/execute.js'
-import { referenceAnswers } from '../../../../src/findings/reference-answers.js'
 import { planOf } from '../../../../src/generate/sample.js'
 import type { Case } from '../../../../src/model/case.js'
 import type { StepRecord } from '../../../../src/model/history.js'
@@ -16,6 +15,7 @@ import {
   type DuckDBTarget,
   openDuckDBTarget,
 } from '../../../../src/targets/duckdb/duckdb-target.js'
+import { referenceAnswers } from '../../../../src/triage/reference-answers.js'
 import { queries } from '../../../../workloads/queries/queries.js'
 import { typedMutations } from '../../../../workloads/typed-mutations/typed-mutations.js'
 

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { knownOfRun } from '../../../../src/cli/commands/known/known-case.js'
-import { knownHere } from '../../../../src/findings/accepted/known-events.js'
-import type { KnownCase } from '../../../../src/findings/accepted/load.js'
 import type { EventBody } from '../../../../src/report/events.js'
+import { knownHere } from '../../../../src/triage/accepted/known-events.js'
+import type { KnownCase } from '../../../../src/triage/accepted/load.js'
 import { findingEvents, numbered, started } from '../../report/synthetic-run.js'
 
 const SIGHTING = { skeleton: 'SELECT i1', types: ['INTEGER'], shows: 'INTEGER: other' }

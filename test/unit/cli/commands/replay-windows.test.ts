@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import type { WindowOptions } from '../../../../src/cli/commands/replay/large-file.js'
 import { replay } from '../../../../src/cli/commands/replay/replay.js'
-import { startLab } from '../../../../src/targets/lab/lab.js'
+import { startLab } from '../../../../src/lab/lab.js'
 import { OTHER_LIBRARY } from '../../../other-library.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-windows-'))

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { groupedChanges } from '../../../../src/cli/commands/upgrade/changes.js'
 import { silentChangesBetween } from '../../../../src/cli/commands/upgrade/silent-changes.js'
-import { changeText } from '../../../../src/findings/identity/change-text.js'
 import type { Evidence } from '../../../../src/model/history.js'
 import type { Outcome } from '../../../../src/model/outcome.js'
 import type { Mismatch } from '../../../../src/model/verdict.js'
+import { changeText } from '../../../../src/triage/identity/change-text.js'
 
 const row: Outcome = { kind: 'rows', columns: [], rows: [['1']] }
 const error = (message: string): Outcome => ({ kind: 'error', errorClass: 'binder', message })

@@ -8,8 +8,8 @@ import { statementsOf } from '../../../../src/model/plan.js'
 import { statement } from '../../../../src/model/statement.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { mismatchOf, type Sides, tryPlan } from '../../../../src/trial/trial.js'
-import { type Lie, lyingTarget } from '../../campaign/lying-target.js'
-import { twoDuckDBs } from '../../campaign/two-duckdbs.js'
+import { type Lie, lyingTarget } from '../../runner/lying-target.js'
+import { twoDuckDBs } from '../../runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('partitions')
 

@@ -11,8 +11,8 @@ import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { postgres } from '../../../../src/targets/profile/postgres.js'
 import { mismatchOf, tryPlan } from '../../../../src/trial/trial.js'
 import { typedMutations } from '../../../../workloads/typed-mutations/typed-mutations.js'
-import { type Lie, lyingTarget } from '../../campaign/lying-target.js'
-import { twoDuckDBs } from '../../campaign/two-duckdbs.js'
+import { type Lie, lyingTarget } from '../../runner/lying-target.js'
+import { twoDuckDBs } from '../../runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('model')
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { EngineSession } from '../../../../src/targets/lab/engine.js'
-import { type LocalEngine, openLocalEngine } from '../../../../src/targets/lab/local-engine.js'
+import type { EngineSession } from '../../../../src/lab/engine.js'
+import { type LocalEngine, openLocalEngine } from '../../../../src/lab/local-engine.js'
 import { duckdbText } from '../../../../src/values/duckdb/duckdb-text.js'
 
 let engine: LocalEngine

@@ -1,4 +1,3 @@
-import { stepText } from '../../../../findings/steps-shown.js'
 import { describeOutcome, describeRows } from '../../../../judge/describe.js'
 import type { StepRecord } from '../../../../model/history.js'
 import type { Outcome } from '../../../../model/outcome.js'
@@ -6,6 +5,7 @@ import type { Step } from '../../../../model/plan.js'
 import type { Kept, Session, Shell } from '../../../../model/target.js'
 import type { Mismatch } from '../../../../model/verdict.js'
 import { visible, visibleLines } from '../../../../report/visible.js'
+import { stepText } from '../../../../triage/steps-shown.js'
 
 export interface StepPosition {
   readonly name: string

@@ -11,10 +11,10 @@ import { corpusFiles, readCorpus } from '../../../../../src/cli/commands/corpus/
 import { Interrupt } from '../../../../../src/cli/interrupt.js'
 import { ORACLES } from '../../../../../src/cli/registry.js'
 import { nextScope } from '../../../../../src/cli/surroundings.js'
-import { KnownDifferences } from '../../../../../src/findings/accepted/known-differences.js'
 import type { EventBody } from '../../../../../src/report/events.js'
 import { openDuckDBTarget } from '../../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
+import { KnownDifferences } from '../../../../../src/triage/accepted/known-differences.js'
 import type { Sides } from '../../../../../src/trial/trial.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-corpus-run-'))

@@ -1,0 +1,143 @@
+import { fork } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import type { MutantName } from '../faults/mutants.js'
+import { UsageError } from '../model/errors.js'
+import { programFile } from '../targets/processes/package-folder.js'
+import type { LabEndpoint, NodeReport } from './lab.js'
+
+/** Where the lab that `lab up` starts keeps its data, below the working directory. */
+export const LAB_DIRECTORY = join('.goldeneye', 'lab')
+const DESCRIPTION = 'lab.json'
+const ANSWER_TIMEOUT_MS = 60_000
+
+/** What can be done to one node. `promote` moves the leadership to it. */
+export const LAB_ACTIONS = [
+  'kill',
+  'stop',
+  'restart',
+  'wipe',
+  'pause',
+  'continue',
+  'promote',
+] as const
+export type LabAction = (typeof LAB_ACTIONS)[number]
+
+export interface LabUpOptions {
+  readonly directory?: string
+  readonly nodes?: number
+  readonly mutants?: readonly MutantName[]
+  readonly library?: string
+}
+
+export interface LabState {
+  readonly directory: string
+  /** The process id of its supervisor. */
+  readonly pid: number
+  readonly mutants: readonly MutantName[]
+  readonly endpoints: readonly LabEndpoint[]
+  readonly leader: string | undefined
+  readonly nodes: readonly NodeReport[]
+}
+
+/** How to reach the supervisor. Only the owner of the file can read it. */
+export interface LabFile {
+  readonly pid: number
+  readonly port: number
+  readonly token: string
+}
+
+/** What the supervisor tells the process that has started it. */
+export type StartAnswer = { readonly state: LabState } | { readonly error: string }
+
+/** Starts a lab that goes on when this process ends. Throws UsageError when one is up there, or when it fails. */
+export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
+  const directory = resolve(options.directory ?? LAB_DIRECTORY)
+  if (await isUp(directory)) {
+    throw new UsageError(
+      `a lab is up in ${directory}`,
+      'npx --no-install goldeneye lab status, or lab down first',
+    )
+  }
+  makeFolder(directory)
+  const child = fork(programFile('src/lab/daemon-main.ts'), [], {
+    execArgv: [],
+    detached: true,
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+  })
+  child.send({ ...options, directory })
+  const answer = await new Promise<StartAnswer>((answered) => {
+    child.once('message', (message) => answered(message as StartAnswer))
+    child.once('exit', () => answered({ error: 'its supervisor ended' }))
+  })
+  if (child.connected) child.disconnect()
+  child.unref()
+  if ('state' in answer) return answer.state
+  throw failed(`the lab did not come up in ${directory}`, answer.error)
+}
+
+function makeFolder(directory: string): void {
+  try {
+    mkdirSync(directory, { recursive: true })
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    throw new UsageError(
+      `a lab cannot live in ${directory} (${code})`,
+      'name a folder that can be made or written with --directory',
+    )
+  }
+}
+
+/** Stops every node and the supervisor; the data stays. Throws UsageError when no lab is up there. */
+export async function labDown(directory?: string): Promise<void> {
+  await call('down', '', directory)
+  rmSync(descriptionIn(directory), { force: true })
+}
+
+export function labStatus(directory?: string): Promise<LabState> {
+  return call('status', '', directory)
+}
+
+/** Does something to one node, and gives the state after it. Throws UsageError when it cannot be done. */
+export function labAct(action: LabAction, node: string, directory?: string): Promise<LabState> {
+  return call(action, node, directory)
+}
+
+function failed(what: string, why: string): UsageError {
+  return new UsageError(`${what}: ${why}`, 'npx --no-install goldeneye lab status shows the nodes')
+}
+
+export function descriptionIn(directory: string | undefined): string {
+  return join(resolve(directory ?? LAB_DIRECTORY), DESCRIPTION)
+}
+
+async function isUp(directory: string): Promise<boolean> {
+  return labStatus(directory).then(
+    () => true,
+    () => false,
+  )
+}
+
+/** Asks the supervisor, and gives the state of the lab after it. */
+async function call(
+  request: LabAction | 'status' | 'down',
+  node: string,
+  directory: string | undefined,
+): Promise<LabState> {
+  const path = descriptionIn(directory)
+  const noLab = (what: string) =>
+    new UsageError(
+      `no lab is up (there is no ${what} that answers)`,
+      'npx --no-install goldeneye lab up',
+    )
+  if (!existsSync(path)) throw noLab(path)
+  const { pid, port, token } = JSON.parse(readFileSync(path, 'utf8')) as LabFile
+  const answer = await fetch(`http://127.0.0.1:${port}/${request}/${node}`, {
+    headers: { authorization: token },
+    signal: AbortSignal.timeout(ANSWER_TIMEOUT_MS),
+  }).catch(() => {
+    throw noLab(`process ${pid}`)
+  })
+  if (answer.ok) return (await answer.json()) as LabState
+  throw failed(`lab ${request} ${node}`, await answer.text())
+}

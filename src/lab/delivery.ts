@@ -1,0 +1,65 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import type { ClusterFault } from '../faults/cluster-fault.js'
+import type { Entry } from './entry.js'
+import type { Log } from './log.js'
+import type { NodeProcess } from './node-process.js'
+
+/** How long the leader goes on alone before it is killed, with the mutant that loses what it has written then. */
+const ALONE_MS = 500
+
+interface DeliveryPlace {
+  readonly nodes: readonly NodeProcess[]
+  readonly log: Log
+  readonly fault: () => ClusterFault | undefined
+  readonly isFaulty: (node: NodeProcess) => boolean
+}
+
+/** Brings the entries of the log to the nodes. */
+export class Delivery {
+  /** With one mutant: the only node that gets what is written now, and until when. */
+  private alone: { readonly node: NodeProcess; readonly until: Promise<void> } | undefined
+  private faultyCount = 0
+
+  constructor(private readonly place: DeliveryPlace) {}
+
+  send(entry: Entry, from: NodeProcess): void {
+    const { nodes, log, isFaulty } = this.place
+    log.entries.push(entry)
+    for (const node of this.alone ? [this.alone.node] : nodes) {
+      const isRight = node === from || !isFaulty(node)
+      node.tell('execute', [isRight ? entry : this.wrong(entry)])
+    }
+  }
+
+  /** Resolves when this node has been told of everything that was acknowledged. */
+  async reached(node: NodeProcess): Promise<void> {
+    if (node !== this.alone?.node) await this.alone?.until
+  }
+
+  /** With one mutant, what the leader acknowledges in its last moments is lost. Resolves when it can be killed. */
+  async leaveAlone(node: NodeProcess): Promise<void> {
+    const { nodes, log, fault } = this.place
+    const wrong = fault()
+    if (wrong?.kind !== 'ends' || wrong.writes !== 'lost') return
+    const { lastIndex } = log
+    this.alone = { node, until: pause(ALONE_MS) }
+    await this.alone.until
+    this.alone = undefined
+    const count = log.lastIndex - lastIndex
+    const lost = log.entries.slice(log.entries.length - count).map(skipped)
+    log.entries.splice(log.entries.length - count, count, ...lost)
+    for (const other of nodes) if (other !== node) other.tell('execute', lost)
+  }
+
+  private wrong(entry: Entry): Entry {
+    const fault = this.place.fault()
+    if (fault?.kind !== 'executes' || entry.kind !== 'execute') return entry
+    if (!fault.statements.test(entry.sql)) return entry
+    this.faultyCount += 1
+    return this.faultyCount % fault.every === 0 ? { ...entry, times: fault.times } : entry
+  }
+}
+
+function skipped(entry: Entry): Entry {
+  return entry.kind === 'execute' ? { ...entry, times: 0 } : entry
+}

@@ -1,0 +1,53 @@
+import type { ErrorClass } from '../model/error-class.js'
+import type { TransactionStatus } from '../model/outcome.js'
+import type { Description, ResultColumn } from '../targets/duckdb/describe.js'
+
+/** Executes the SQL that a protocol server receives: one DuckDB (local-engine.ts) or the replicated cluster. */
+export interface Engine {
+  open(login: Login): Promise<EngineSession>
+}
+
+export interface Login {
+  readonly user: string
+  readonly database: string
+}
+
+/** One connection. It answers one call at a time; only `cancel` may come in between. Errors are EngineError. */
+export interface EngineSession {
+  /** Splits a text into its statements with DuckDB's own parser. */
+  split(sql: string): Promise<readonly string[]>
+  /** Parses and binds one statement without executing it. A type is undefined where the client declared none. */
+  describe(sql: string, parameterTypes: readonly (string | undefined)[]): Promise<Description>
+  execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult>
+  status(): TransactionStatus
+  cancel(): void
+  close(): Promise<void>
+}
+
+/** A parameter as text, which DuckDB casts to its type. The type is undefined where the client declared none. */
+export interface EngineParameter {
+  readonly type: string | undefined
+  readonly text: string | null
+}
+
+export interface EngineResult {
+  readonly columns: readonly ResultColumn[] | undefined
+  /** Empty where there are no columns. Values as node-api has them, but a STRUCT may be `{fields: [value, ...]}`. */
+  readonly rows: readonly (readonly unknown[])[]
+  /** PostgreSQL's command tag without the count: `SELECT`, `INSERT`, `CREATE TABLE`, `BEGIN`, ... */
+  readonly verb: string
+  /** Rows changed, for INSERT, UPDATE, DELETE and the like. */
+  readonly affected: number | undefined
+}
+
+/** The error of a statement. `sqlstate` replaces the one of the error class where it is set. */
+export class EngineError extends Error {
+  override readonly name = 'EngineError'
+  constructor(
+    message: string,
+    readonly errorClass: ErrorClass,
+    readonly sqlstate?: string,
+  ) {
+    super(message)
+  }
+}

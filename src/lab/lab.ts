@@ -1,0 +1,297 @@
+import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import type { ClusterFault, FaultyNode } from '../faults/cluster-fault.js'
+import { clusterFault, type Mutations, NO_MUTATIONS } from '../faults/mutants.js'
+import { freePorts } from '../targets/processes/free-ports.js'
+import { type OwnFolder, ownFolder } from '../targets/processes/own-folder.js'
+import { Delivery } from './delivery.js'
+import type { Entry } from './entry.js'
+import { Log } from './log.js'
+import { type LabOfNodes, NodeProcess } from './node-process.js'
+import type { Snapshot } from './snapshot.js'
+import { entriesAtStart, repeatedAtEnd } from './wrong-entries.js'
+
+const NODES = 3
+/** Few enough that a node that starts has soon executed the log after the last snapshot. */
+const SNAPSHOT_EVERY = 500
+
+export interface LabOptions {
+  /** Default 3. */
+  readonly nodes?: number
+  /** Where the lab keeps its data. Default: a new directory, which `close` deletes. */
+  readonly directory?: string
+  readonly mutations?: Mutations
+  /** How many entries of the log are between two snapshots. */
+  readonly snapshotEvery?: number
+  /** The file of a DuckDB library that the nodes use in place of the one that goldeneye brings along. */
+  readonly library?: string
+  /** A folder outside of the nodes' own whose files a SELECT may read. */
+  readonly copies?: string
+}
+
+/** The address of one node for clients. It stays the same when the node is started again. */
+export interface LabEndpoint {
+  readonly name: string
+  readonly host: string
+  readonly port: number
+}
+
+/** The state of one node. The positions are numbers of entries in the log. */
+export interface NodeReport {
+  readonly name: string
+  readonly state: 'up' | 'paused' | 'down' | 'damaged'
+  /** Why it does not start. */
+  readonly reason?: string
+  readonly role?: 'leader' | 'follower'
+  readonly term?: number
+  readonly lastIndex?: number
+  readonly commitIndex?: number
+  readonly appliedIndex?: number
+  readonly snapshotIndex?: number
+  readonly leader?: string
+}
+
+/** Starts a cluster. Throws where fewer than a majority of its nodes start, and leaves nothing running then. */
+export async function startLab(options: LabOptions = {}): Promise<Lab> {
+  const temporary = options.directory === undefined ? ownFolder('goldeneye-lab-') : undefined
+  const directory = temporary?.path ?? resolve(options.directory ?? '')
+  mkdirSync(directory, { recursive: true })
+  const ports = await freePorts(options.nodes ?? NODES)
+  const lab = new Lab({ ...options, directory }, ports, temporary)
+  try {
+    await lab.up()
+    return lab
+  } catch (error) {
+    await lab.close()
+    throw error
+  }
+}
+
+/** A running cluster: it keeps the log of all clients, which every node executes. Whoever started it closes it. */
+export class Lab implements LabOfNodes {
+  readonly endpoints: readonly LabEndpoint[]
+  private readonly nodes: readonly NodeProcess[]
+  private readonly history: Log
+  private readonly delivery: Delivery
+  private leading: NodeProcess | undefined
+  private term = 0
+  private mutations: Mutations
+  private isClosing = false
+  /** The nodes that were ended by order. */
+  private readonly ended_ = new Set<NodeProcess>()
+
+  constructor(
+    private readonly options: LabOptions & { readonly directory: string },
+    ports: readonly number[],
+    private readonly temporary: OwnFolder | undefined,
+  ) {
+    this.mutations = options.mutations ?? NO_MUTATIONS
+    this.endpoints = ports.map((port, at) => ({ name: `n${at + 1}`, host: '127.0.0.1', port }))
+    this.nodes = this.endpoints.map(({ name }) => new NodeProcess(name, this))
+    this.history = new Log(options.directory)
+    this.delivery = new Delivery({
+      nodes: this.nodes,
+      log: this.history,
+      fault: () => this.fault,
+      isFaulty: (node) => this.hasFault('executes', node),
+    })
+  }
+
+  async up(): Promise<void> {
+    const starts = await Promise.allSettled(this.nodes.map((node) => this.start(node)))
+    const failed = starts.find((start) => start.status === 'rejected')
+    if (!this.hasMajority() && failed) throw failed.reason
+    await this.assign()
+  }
+
+  /** Undefined while no node leads. */
+  leader(): string | undefined {
+    return this.leading?.name
+  }
+
+  processIds(): readonly number[] {
+    return this.nodes.flatMap(({ processId }) => processId ?? [])
+  }
+
+  /** The nodes that have ended by themselves, or did not start, and why if they have said it. */
+  died(): readonly Pick<NodeReport, 'name' | 'reason'>[] {
+    return this.nodes
+      .filter((node) => node.processId === undefined && !this.ended_.has(node))
+      .map(({ name, failure: reason }) => ({ name, reason }))
+  }
+
+  status(): Promise<readonly NodeReport[]> {
+    return Promise.all(this.nodes.map((node) => this.report(node)))
+  }
+
+  /** Kills a node as `kill -9` does. If it led, another one leads when this resolves, unless no majority is left. */
+  async kill(name: string, signal?: 'SIGTERM'): Promise<void> {
+    const node = this.node(name)
+    this.ended_.add(node)
+    if (node === this.leading) await this.delivery.leaveAlone(node)
+    await node.kill(signal)
+  }
+
+  /** Lets the node end by itself. */
+  async stop(name: string): Promise<void> {
+    await this.kill(name, 'SIGTERM')
+  }
+
+  /** Starts a node, after stopping it if it is up. Throws with the node's message where it does not start. */
+  async restart(name: string): Promise<void> {
+    await this.stop(name)
+    await this.start(this.node(name))
+    await this.assign()
+  }
+
+  /** Freezes a node: it answers nobody, and its connections stay open. If it led, another one leads when this resolves. */
+  async pause(name: string): Promise<void> {
+    const node = this.node(name)
+    if (!node.isUp && !node.isPaused)
+      throw new Error(`${name} is down; restart it before it is paused`)
+    node.hasFailed = true
+    // The node has to know of its faults before it stands still.
+    if (this.fault) await this.assign()
+    node.pause()
+    await this.assign()
+  }
+
+  async continue(name: string): Promise<void> {
+    this.node(name).continue()
+    await this.assign()
+  }
+
+  /** Deletes the files of a node, which must be down. It makes them again when it is started. */
+  async wipe(name: string): Promise<void> {
+    const node = this.node(name)
+    if (node.processId !== undefined)
+      throw new Error(`${name} is ${node.isPaused ? 'paused' : 'up'}; stop it before it is wiped`)
+    node.failure = undefined
+    rmSync(join(this.options.directory, name), { recursive: true, force: true })
+  }
+
+  async promote(name: string): Promise<void> {
+    const node = this.node(name)
+    if (!node.isUp || !this.hasMajority())
+      throw new Error(`${name} cannot lead: it is no part of a majority`)
+    this.leading = node
+    this.term += 1
+    await this.assign()
+  }
+
+  /** Switches the mutants of new connections on every node. Faults of replication begin and end at once. */
+  async mutate(mutations: Mutations): Promise<void> {
+    this.mutations = mutations
+    await this.assign()
+  }
+
+  /** Ends every node. The data stay in the directory, if it was given. */
+  async close(): Promise<void> {
+    this.isClosing = true
+    await Promise.all(this.nodes.map((node) => node.kill()))
+    if (this.temporary) await this.temporary.close()
+    else this.history.save()
+  }
+
+  log(entry: Entry, from: NodeProcess): void {
+    if ('sql' in entry && !this.hasMajority()) {
+      from.tell('refuse', entry.session)
+      return
+    }
+    this.delivery.send(entry, from)
+  }
+
+  hasMajority(): boolean {
+    return this.nodes.filter(({ isUp }) => isUp).length * 2 > this.nodes.length
+  }
+
+  async confirm(from: NodeProcess): Promise<boolean> {
+    await this.delivery.reached(from)
+    return this.hasMajority()
+  }
+
+  /** Lets the log begin after a snapshot, unless a node is loading the one before it. */
+  keep(snapshot: Snapshot): void {
+    if (this.nodes.some(({ isUp, processId }) => processId !== undefined && !isUp)) return
+    this.history.beginAfter(snapshot)
+  }
+
+  ended(node: NodeProcess): void {
+    if (this.isClosing) return
+    const { name } = node
+    for (const entry of repeatedAtEnd(this.fault, name, this.history.entries)) this.log(entry, node)
+    this.log({ kind: 'close', sessions: `${name}.` }, node)
+    void this.assign()
+  }
+
+  private get fault(): ClusterFault | undefined {
+    return [...this.mutations].flatMap((name) => clusterFault(name) ?? [])[0]
+  }
+
+  private hasFault(kind: ClusterFault['kind'], node: NodeProcess): boolean {
+    const { fault } = this
+    return fault?.kind === kind && 'node' in fault && this.is(fault.node, node)
+  }
+
+  private is(which: FaultyNode, node: NodeProcess): boolean {
+    const { nodes, leading, term } = this
+    if (which === 'follower') return node === nodes.findLast((one) => one !== leading)
+    return which === 'returned' ? node.hasFailed : node === leading && term > 1
+  }
+
+  private node(name: string): NodeProcess {
+    const node = this.nodes.find((each) => each.name === name)
+    if (!node) throw new Error(`there is no node ${name}`)
+    return node
+  }
+
+  private async start(node: NodeProcess): Promise<void> {
+    const { options, endpoints, history, fault } = this
+    const { snapshotEvery = SNAPSHOT_EVERY, library, copies } = options
+    this.ended_.delete(node)
+    if (!this.hasMajority()) history.entries = entriesAtStart(fault, 'no-majority', history.entries)
+    const directory = join(options.directory, node.name)
+    const entries = existsSync(directory)
+      ? history.entries
+      : entriesAtStart(fault, 'wiped', history.entries)
+    mkdirSync(directory, { recursive: true })
+    const { snapshot, snapshots } = history
+    await node.start({
+      ...{ name: node.name, directory, snapshots, snapshotEvery, library, copies, snapshot },
+      entries: entriesAtStart(fault, 'anywhere', entries),
+      port: endpoints.find(({ name }) => name === node.name)?.port ?? 0,
+    })
+  }
+
+  /** Chooses a leader where there is none, and tells each node what it has to do. */
+  private async assign(): Promise<void> {
+    if (!this.leading?.isUp) {
+      this.leading = this.hasMajority() ? this.nodes.find(({ isUp }) => isUp) : undefined
+      if (this.leading) this.term += 1
+    }
+    const mutants = [...this.mutations]
+    const dutiesOf = (node: NodeProcess) => ({
+      mutants,
+      leads: node === this.leading,
+      readsEarly: this.hasFault('reads-early', node),
+    })
+    await Promise.all(
+      this.nodes
+        .filter(({ isPaused }) => !isPaused)
+        .map((node) => node.ask('assign', dutiesOf(node))),
+    )
+  }
+
+  private async report(node: NodeProcess): Promise<NodeReport> {
+    const { name, failure: reason } = node
+    if (node.isPaused) return { name, state: 'paused' }
+    if (reason !== undefined) return { name, state: 'damaged', reason }
+    const appliedIndex = node.isUp ? await node.ask('progress') : undefined
+    if (appliedIndex === undefined) return { name, state: 'down' }
+    const { lastIndex, snapshot } = this.history
+    const snapshotIndex = snapshot?.index ?? 0
+    const role = node === this.leading ? 'leader' : 'follower'
+    const positions = { lastIndex, commitIndex: lastIndex, appliedIndex, snapshotIndex }
+    return { name, state: 'up', role, term: this.term, ...positions, leader: this.leader() }
+  }
+}

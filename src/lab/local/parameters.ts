@@ -1,0 +1,81 @@
+import type { DuckDBConnection, DuckDBPreparedStatement } from '@duckdb/node-api'
+import { canMake } from '../../targets/duckdb/bind-parameters.js'
+import {
+  castTexts,
+  indexOfParameter,
+  resolvedType,
+  type TypedText,
+  type TypedValue,
+} from '../../targets/duckdb/parameters.js'
+import type { EngineParameter } from '../engine.js'
+
+/** DuckDB casts all texts in one statement, so the errors are DuckDB's own, too. */
+export async function bindParameters(
+  connection: DuckDBConnection,
+  prepared: DuckDBPreparedStatement,
+  parameters: readonly EngineParameter[],
+): Promise<void> {
+  const casts: Cast[] = []
+  for (const [at, { type, text }] of parameters.entries()) {
+    const index = indexOfParameter(prepared, at + 1)
+    if (index === undefined) continue
+    const wanted = type ?? resolvedType(prepared, index) ?? 'VARCHAR'
+    if (text === null) prepared.bindNull(index)
+    else if (wanted === 'VARCHAR' || NOT_MADE.test(wanted)) prepared.bindVarchar(index, text)
+    else if (!bindWhole(prepared, { index, type: wanted, text })) {
+      casts.push({ index, type: wanted, text })
+    }
+  }
+  if (casts.length === 0) return
+  const values = await castTexts(connection, casts)
+  for (const [at, { index, text }] of casts.entries()) {
+    const { value, type } = values[at] as TypedValue
+    if (canMake(type)) prepared.bindValue(index, value, type)
+    else prepared.bindVarchar(index, text)
+  }
+}
+
+/** Node-api cannot make every value of these types. They are bound as text, and the statement casts them by itself. */
+const NOT_MADE = /\b(?:UNION|GEOMETRY|VARIANT)\b/
+
+interface Cast extends TypedText {
+  readonly index: number
+  readonly text: string
+}
+
+/** Binds a plain whole number directly, because it needs no cast. False for anything else. */
+function bindWhole(prepared: DuckDBPreparedStatement, { index, type, text }: Cast): boolean {
+  if (type === 'INTEGER' && /^-?\d{1,9}$/.test(text)) {
+    prepared.bindInteger(index, Number(text))
+    return true
+  }
+  if (type === 'BIGINT' && /^-?\d{1,18}$/.test(text)) {
+    prepared.bindBigInt(index, BigInt(text))
+    return true
+  }
+  return false
+}
+
+/** Types numbers whose type nobody knows (`a + $1`), as DuckDB does for a bare '1'. Undefined where there are none. */
+export function asNumbers(
+  prepared: DuckDBPreparedStatement,
+  parameters: readonly EngineParameter[],
+): readonly EngineParameter[] | undefined {
+  let changed = false
+  const typed = parameters.map((parameter, at) => {
+    const index = indexOfParameter(prepared, at + 1)
+    const known = parameter.type ?? (index && resolvedType(prepared, index))
+    const type = known === undefined ? numberType(parameter.text) : undefined
+    if (type === undefined) return parameter
+    changed = true
+    return { ...parameter, type }
+  })
+  return changed ? typed : undefined
+}
+
+function numberType(text: string | null): string | undefined {
+  if (text === null) return undefined
+  if (/^[+-]?\d{1,9}$/.test(text)) return 'INTEGER'
+  if (/^[+-]?\d{1,18}$/.test(text)) return 'BIGINT'
+  return /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? 'DOUBLE' : undefined
+}

@@ -1,0 +1,42 @@
+import { type DuckDBMaterializedResult, ResultReturnType, StatementType } from '@duckdb/node-api'
+import { statementKind } from '../../sql/statement-kind.js'
+import { columnsOf } from '../../targets/duckdb/describe.js'
+import { rowsOf } from '../../targets/duckdb/read-result.js'
+import type { EngineResult } from '../engine.js'
+
+/** The whole answer of a finished statement, copied out of DuckDB's memory. */
+export function readResult(sql: string, result: DuckDBMaterializedResult): EngineResult {
+  const type = result.statementType
+  if (result.returnType === ResultReturnType.QUERY_RESULT) {
+    const columns = columnsOf(result)
+    const rows = rowsOf(result, columns, (value) => value)
+    const verb = commandVerb(sql, type, false)
+    const counts = verb !== 'SELECT' && CHANGES.has(type)
+    return { columns, rows, verb, affected: counts ? rows.length : undefined }
+  }
+  const created = type === StatementType.CREATE ? createdRows(result) : undefined
+  const verb = commandVerb(sql, type, created !== undefined)
+  const changed = result.returnType === ResultReturnType.CHANGED_ROWS
+  return { columns: undefined, rows: [], verb, affected: changed ? result.rowsChanged : created }
+}
+
+const CHANGES: ReadonlyMap<StatementType, string> = new Map([
+  [StatementType.INSERT, 'INSERT'],
+  [StatementType.UPDATE, 'UPDATE'],
+  [StatementType.DELETE, 'DELETE'],
+  [StatementType.MERGE_INTO, 'MERGE'],
+])
+
+/** PostgreSQL's command tag without the count. CREATE TABLE AS is a SELECT there. */
+function commandVerb(sql: string, type: StatementType, createdRows: boolean): string {
+  const kind = statementKind(sql)
+  if (kind === 'TRUNCATE') return 'TRUNCATE TABLE'
+  if (type === StatementType.SELECT) return kind === 'SHOW' ? kind : 'SELECT'
+  return createdRows ? 'SELECT' : (CHANGES.get(type) ?? kind)
+}
+
+/** CREATE TABLE AS answers with the number of its rows, other CREATE statements with no row at all. */
+function createdRows(result: DuckDBMaterializedResult): number | undefined {
+  const count = result.rowCount > 0 ? result.getChunk(0).getColumnValues(0)[0] : undefined
+  return typeof count === 'bigint' ? Number(count) : undefined
+}

@@ -1,0 +1,150 @@
+import type {
+  DuckDBConnection,
+  DuckDBMaterializedResult,
+  DuckDBPreparedStatement,
+} from '@duckdb/node-api'
+import { AssertionFailure, assert } from '../../model/errors.js'
+import type { TransactionStatus } from '../../model/outcome.js'
+import { classOfDuckDBError } from '../../sql/duckdb-error.js'
+import { splitStatements } from '../../sql/split.js'
+import { type Description, describeStatement } from '../../targets/duckdb/describe.js'
+import { NOT_PREPARED, prepareStatement } from '../../targets/duckdb/prepare.js'
+import { duckdbMessage, Transaction } from '../../targets/duckdb/transaction.js'
+import { transactionVerb } from '../../targets/duckdb/transaction-state.js'
+import {
+  EngineError,
+  type EngineParameter,
+  type EngineResult,
+  type EngineSession,
+} from '../engine.js'
+import { withFullPath } from './full-path.js'
+import { asNumbers, bindParameters } from './parameters.js'
+import { readResult } from './read-result.js'
+
+const INTERRUPT_AGAIN_MS = 10
+
+export class LocalSession implements EngineSession {
+  private readonly transaction: Transaction
+  private running: Promise<unknown> | undefined
+  private closed = false
+
+  /** `onClose` is called once, before the connection is gone. */
+  constructor(
+    private readonly connection: DuckDBConnection,
+    private readonly onClose: () => void,
+  ) {
+    this.transaction = new Transaction(connection)
+  }
+
+  split(sql: string): Promise<readonly string[]> {
+    return this.during(sql, () => splitChecked(this.connection, sql))
+  }
+
+  describe(sql: string, declared: readonly (string | undefined)[]): Promise<Description> {
+    if (transactionVerb(sql)) return Promise.resolve({ parameters: [], columns: undefined })
+    return this.during(sql, () => describeStatement(this.connection, sql, declared))
+  }
+
+  async execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult> {
+    const result = await this.during(sql, async () =>
+      readResult(sql, await this.run(sql, parameters)),
+    )
+    return this.afterSuccess(sql, result)
+  }
+
+  status(): TransactionStatus {
+    return this.transaction.status
+  }
+
+  /** Interrupts until the call ends, because DuckDB forgets an interrupt that comes before its query has begun. */
+  cancel(): void {
+    const { running } = this
+    if (!running) return
+    const interrupt = () => this.transaction.interrupt()
+    interrupt()
+    const again = setInterval(interrupt, INTERRUPT_AGAIN_MS)
+    const stop = () => clearInterval(again)
+    running.then(stop, stop)
+  }
+
+  async close(): Promise<void> {
+    if (this.closed) return
+    this.closed = true
+    this.cancel()
+    await this.running?.catch(() => undefined)
+    this.onClose()
+    this.connection.disconnectSync()
+  }
+
+  private async run(
+    sql: string,
+    parameters: readonly EngineParameter[],
+  ): Promise<DuckDBMaterializedResult> {
+    if (parameters.length === 0) return this.connection.run(withFullPath(sql))
+    const prepared = await prepareStatement(this.connection, sql)
+    if (!prepared) throw new Error(NOT_PREPARED)
+    // Before binding, after which DuckDB reports the type of the value and not the one that it found.
+    const numbers = asNumbers(prepared, parameters)
+    try {
+      return await this.runBound(prepared, parameters)
+    } catch (error) {
+      if (!numbers || !isBinderError(error)) throw error
+      return await this.runBound(prepared, numbers)
+    } finally {
+      prepared.destroySync()
+    }
+  }
+
+  private async runBound(
+    prepared: DuckDBPreparedStatement,
+    parameters: readonly EngineParameter[],
+  ): Promise<DuckDBMaterializedResult> {
+    await bindParameters(this.connection, prepared, parameters)
+    return prepared.run()
+  }
+
+  /** COMMIT of an aborted transaction succeeds in DuckDB and rolls back. The tag is ROLLBACK then, as in PostgreSQL. */
+  private afterSuccess(sql: string, result: EngineResult): EngineResult {
+    const wasFailed = this.transaction.status === 'E'
+    this.transaction.succeeded(sql)
+    const isRollback = wasFailed && transactionVerb(sql) === 'COMMIT'
+    return isRollback ? { ...result, verb: 'ROLLBACK' } : result
+  }
+
+  /** Runs one call at a time. The promise is kept until the status is up to date, so that `close` can wait for it. */
+  private during<T>(sql: string, call: () => Promise<T>): Promise<T> {
+    const run = this.guarded(sql, call).finally(() => {
+      this.running = undefined
+    })
+    this.running = run
+    return run
+  }
+
+  private async guarded<T>(sql: string, call: () => Promise<T>): Promise<T> {
+    try {
+      return await call()
+    } catch (error) {
+      if (error instanceof AssertionFailure) throw error
+      const { message, errorClass } = await this.transaction.failed(sql, error)
+      throw new EngineError(message, errorClass)
+    }
+  }
+}
+
+/** A binder error leaves the transaction alive, so that another try is harmless. */
+function isBinderError(error: unknown): boolean {
+  return classOfDuckDBError(duckdbMessage(error)) === 'binder'
+}
+
+/** Node-api tells only how many statements there are, so our own lexer splits them, and DuckDB's count checks it. */
+async function splitChecked(connection: DuckDBConnection, sql: string): Promise<readonly string[]> {
+  const texts = splitStatements(sql).map(({ text }) => text)
+  if (texts.length === 0) return []
+  const count = (await connection.extractStatements(sql)).count
+  if (count === texts.length) return texts
+  // DuckDB counts a PIVOT as several statements.
+  let sum = 0
+  for (const text of texts) sum += (await connection.extractStatements(text)).count
+  assert(sum === count, `the text has ${count} statements for DuckDB and ${sum} for our lexer`)
+  return texts
+}

@@ -1,0 +1,227 @@
+import { mkdirSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { CHANGES_ROWS } from '../faults/shapes.js'
+import type { Description } from '../targets/duckdb/describe.js'
+import { EngineError, type EngineResult, type EngineSession, type Login } from './engine.js'
+import type { Abort, Describe, Entry, Execute } from './entry.js'
+import { attachedFile } from './local/full-path.js'
+import type { LocalEngine } from './local-engine.js'
+import type { ReadGate } from './read-gate.js'
+import type { SavedSession } from './snapshot.js'
+import { interruptionOf } from './statement/interruption.js'
+
+/** DuckDB's CHECKPOINT fails while another connection reads. */
+const NEEDS_QUIET = /^\s*(force\s+checkpoint|checkpoint|vacuum)\b/i
+/** A snapshot cannot say how such a database was attached. */
+const NOT_SAVED = /^\s*attach\b[\s\S]*\b(?:hidden|encryption_key)\b/i
+/** How late a write is there, with the mutant that reads too early. */
+const STALE_MS = 30
+
+const INTERRUPTED = new EngineError('INTERRUPT Error: Interrupted!', 'interrupt')
+export const NO_MAJORITY = new EngineError('no majority of the nodes is up', 'other', '57P03')
+
+interface MachineOptions {
+  readonly engine: LocalEngine
+  readonly gate: ReadGate
+  /** The number of the last entry that the database holds already. */
+  readonly index: number
+  /** Sends an entry to the log. It comes back by `push`, in its place. */
+  readonly log: (entry: Entry) => void
+  /** Whether it has the fault that clients get the answer to a write before the write is there. */
+  readonly readsEarly: () => boolean
+  /** Called between two entries. It may take long. */
+  readonly between?: (index: number) => Promise<void>
+}
+
+/** A session of the cluster, with a connection of its own on this node. */
+export interface MachineSession {
+  readonly login: Login
+  readonly engine: EngineSession
+  /** The settings that it has made, in order. */
+  readonly settings: string[]
+  /** Whether it has temporary objects or prepared statements. */
+  hasTemporary: boolean
+}
+
+/** The client of a statement that is in the log, or on its way there. */
+interface Waiting {
+  readonly resolve: (answer: EngineResult | Description) => void
+  readonly reject: (error: EngineError) => void
+}
+
+/** This node's DuckDB, which executes the entries of the log one at a time and answers the clients of this node. */
+export class Machine {
+  readonly sessions = new Map<string, MachineSession>()
+  /** Resolves when everything that has come so far is executed. */
+  done: Promise<void> = Promise.resolve()
+  /** The number of the last entry that was begun. */
+  index: number
+  private running: { readonly id: string; readonly engine: EngineSession } | undefined
+  private readonly clients = new Map<string, Waiting>()
+  /** Statements that were interrupted before this node came to them. */
+  private readonly interrupted = new Set<number>()
+  private isUnsaved = false
+
+  constructor(private readonly options: MachineOptions) {
+    this.index = options.index
+  }
+
+  /** Whether a snapshot is possible: no transaction is open, and there is nothing that a snapshot cannot hold. */
+  get isQuiet(): boolean {
+    const sessions = [...this.sessions.values()]
+    const isIdle = ({ engine, hasTemporary }: MachineSession) =>
+      engine.status() === 'I' && !hasTemporary
+    return !this.isUnsaved && sessions.every(isIdle)
+  }
+
+  push(entries: readonly Entry[]): void {
+    for (const entry of entries) {
+      if (entry.kind === 'abort') this.stop(entry.index)
+      this.done = this.done.then(() => this.next(entry))
+    }
+  }
+
+  /** Has every node execute or describe a statement, and gives this node's answer. */
+  submit(entry: Execute): Promise<EngineResult>
+  submit(entry: Describe): Promise<Description>
+  submit(entry: Execute | Describe): Promise<EngineResult | Description> {
+    const { session } = entry
+    const answer = new Promise<EngineResult | Description>((resolve, reject) => {
+      this.clients.set(session, { resolve, reject })
+      this.options.log(entry)
+    })
+    return answer.finally(() => this.clients.delete(session))
+  }
+
+  refuse(session: string): void {
+    this.clients.get(session)?.reject(NO_MAJORITY)
+  }
+
+  interrupt(session: string): void {
+    if (this.running?.id === session) this.running.engine.cancel()
+  }
+
+  /** Whether there is a committed sequence. */
+  async hasSequences(): Promise<boolean> {
+    const session = await this.options.engine.open()
+    const { rows } = await session.execute('SELECT 1 FROM duckdb_sequences() LIMIT 1', [])
+    await session.close()
+    return rows.length > 0
+  }
+
+  async session(id: string, login: Login): Promise<MachineSession> {
+    const known = this.sessions.get(id)
+    if (known) return known
+    const engine = await this.options.engine.open()
+    const session = { login, engine, settings: [], hasTemporary: false }
+    this.sessions.set(id, session)
+    return session
+  }
+
+  async restore({ id, login, settings }: SavedSession): Promise<void> {
+    const session = await this.session(id, login)
+    session.settings.push(...settings)
+    for (const sql of settings) await attempt(session.engine, sql)
+  }
+
+  /** Ends the sessions whose names begin with this. */
+  async close(names: string): Promise<void> {
+    for (const [id, { engine }] of this.sessions) {
+      if (!id.startsWith(names)) continue
+      this.sessions.delete(id)
+      if (engine.status() !== 'I') await attempt(engine, 'ROLLBACK')
+      await engine.close()
+    }
+  }
+
+  private stop(index: number): void {
+    if (index > this.index) this.interrupted.add(index)
+    else if (index === this.index) this.running?.engine.cancel()
+  }
+
+  private async next(entry: Entry): Promise<void> {
+    this.index += 1
+    if (entry.kind === 'close') await this.close(entry.sessions)
+    else if (entry.kind === 'abort') await this.abort(entry)
+    else if (entry.kind === 'describe') await this.describe(entry)
+    else if (!this.interrupted.delete(this.index)) await this.execute(entry)
+    await this.options.between?.(this.index)
+  }
+
+  private async describe({ session: id, login, sql, types }: Describe): Promise<void> {
+    const { engine } = await this.session(id, login)
+    const client = this.clients.get(id)
+    const declared = types.map((type) => type || undefined)
+    await engine.describe(sql, declared).then(client?.resolve, (error) => {
+      if (!(error instanceof EngineError)) throw error
+      client?.reject(error)
+    })
+  }
+
+  private async execute(entry: Execute): Promise<void> {
+    const { session: id, sql, login, leaves, times = 1 } = entry
+    const session = await this.session(id, login)
+    const client = this.clients.get(id)
+    this.running = { id, engine: session.engine }
+    try {
+      // As if it had never come, so that its client sends it again.
+      if (times === 0) client?.reject(NO_MAJORITY)
+      else if (client) client.resolve(await this.answered(session, entry))
+      else for (let left = times; left > 0; left -= 1) await this.once(session, entry)
+      if (leaves === 'setting') session.settings.push(sql)
+      session.hasTemporary ||= leaves === 'temporary'
+      this.isUnsaved ||= NOT_SAVED.test(sql)
+    } catch (error) {
+      if (!(error instanceof EngineError)) throw error
+      if (client && error.errorClass === 'interrupt') this.tellInterrupted(id, sql)
+      else client?.reject(error)
+    } finally {
+      this.running = undefined
+    }
+  }
+
+  /** With one mutant, a client gets the answer to a write before the write is there. */
+  private async answered(session: MachineSession, entry: Execute): Promise<EngineResult> {
+    const { engine } = session
+    const isEarly = this.options.readsEarly() && engine.status() === 'I'
+    if (!isEarly || !CHANGES_ROWS.test(entry.sql)) return this.once(session, entry)
+    await engine.execute('BEGIN', [])
+    const result = await this.once(session, entry).finally(() => engine.execute('ROLLBACK', []))
+    const later = () => this.once(session, entry).then(() => undefined, ignoreEngineError)
+    this.done = this.done.then(() => pause(STALE_MS)).then(later)
+    return result
+  }
+
+  private once({ engine }: MachineSession, { sql, parameters }: Execute): Promise<EngineResult> {
+    const file = attachedFile(sql)
+    // DuckDB makes the file, and not the folder around it.
+    if (file) mkdirSync(dirname(file.path), { recursive: true })
+    const run = () => engine.execute(sql, parameters)
+    return NEEDS_QUIET.test(sql) ? this.options.gate.exclusively(run) : run()
+  }
+
+  /** The client gets its answer when all nodes have the same state of the transaction. */
+  private tellInterrupted(session: string, sql: string): void {
+    const undoes = interruptionOf(sql) !== 'always'
+    this.options.log({ kind: 'abort', session, index: this.index, undoes })
+  }
+
+  /** Executes an error, so that the transaction fails on each node, however far the statement had come. */
+  private async abort({ session, undoes }: Abort): Promise<void> {
+    const engine = this.sessions.get(session)?.engine
+    if (engine && engine.status() !== 'I') {
+      if (undoes) for (const sql of ['ROLLBACK', 'BEGIN']) await attempt(engine, sql)
+      if (engine.status() === 'T') await attempt(engine, "SELECT error('interrupted')")
+    }
+    this.clients.get(session)?.reject(INTERRUPTED)
+  }
+}
+
+async function attempt(engine: EngineSession, sql: string): Promise<void> {
+  await engine.execute(sql, []).catch(ignoreEngineError)
+}
+
+function ignoreEngineError(error: unknown): void {
+  if (!(error instanceof EngineError)) throw error
+}

@@ -1,0 +1,36 @@
+import { usesLibrary } from '../targets/duckdb/library-functions.js'
+import { readNullVectors } from '../targets/duckdb/node-api-fixes.js'
+import { Channel } from '../targets/processes/channel.js'
+import type { LabCalls, NodeDuties, NodeStart } from './calls.js'
+import type { Entry } from './entry.js'
+import { type ClosedNode, type PresentDuties, startNode } from './node.js'
+
+/** The process of one node. */
+const duties: PresentDuties = { leads: false, readsEarly: false, mutants: new Set() }
+let node: Promise<ClosedNode>
+
+const lab: Channel<LabCalls> = new Channel(process, {
+  start: async (start: NodeStart) => {
+    usesLibrary(start.library)
+    node = startNode(start, lab, duties)
+    try {
+      await (await node).open()
+      return {}
+    } catch (error) {
+      return { failure: error instanceof Error ? error.message : String(error) }
+    }
+  },
+  execute: async (entries: readonly Entry[]) => (await node).machine.push(entries),
+  refuse: async (session: string) => (await node).machine.refuse(session),
+  progress: async () => (await node).machine.index,
+  assign: ({ leads, readsEarly, mutants }: NodeDuties) => {
+    Object.assign(duties, { leads, readsEarly })
+    duties.mutants.clear()
+    for (const name of mutants) duties.mutants.add(name)
+  },
+})
+
+readNullVectors()
+
+// The supervisor is gone. Not exit(), which would wait for the statements that are running.
+process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'))

@@ -1,0 +1,84 @@
+import { mkdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import type { MutantName } from '../faults/mutants.js'
+import type { Channel } from '../targets/processes/channel.js'
+import type { LabCalls, NodeStart } from './calls.js'
+import type { Engine } from './engine.js'
+import { openLocalEngine } from './local-engine.js'
+import { Machine, NO_MAJORITY } from './machine.js'
+import { startPgServer } from './pgwire/server.js'
+import { ReadGate } from './read-gate.js'
+import { ClusterSession } from './session.js'
+import { SnapshotTaker } from './snapshot.js'
+
+/** What a node does besides executing the log. It may change at any time. */
+export interface PresentDuties {
+  leads: boolean
+  readsEarly: boolean
+  readonly mutants: Set<MutantName>
+}
+
+/** A node that executes the log, and does not answer clients yet. */
+export interface ClosedNode {
+  readonly machine: Machine
+  /** Answers clients as soon as everything that has come so far is executed. */
+  readonly open: () => Promise<void>
+}
+
+export async function startNode(
+  start: NodeStart,
+  lab: Channel<LabCalls>,
+  duties: PresentDuties,
+): Promise<ClosedNode> {
+  const { name, directory, snapshots, snapshot, snapshotEvery, copies } = start
+  const [scratch, files] = [join(directory, 'scratch'), join(directory, 'files')]
+  for (const old of [scratch, files]) rmSync(old, { recursive: true, force: true })
+  mkdirSync(files)
+  process.chdir(files)
+  const folders = [scratch, files, snapshots, ...(copies ? [copies] : [])]
+  const local = await openLocalEngine({ path: ':memory:', folders })
+  const taker = await SnapshotTaker.open(await local.open(), snapshots)
+  if (snapshot) await taker.load(snapshot)
+  const gate = new ReadGate()
+  const first = snapshot?.index ?? 0
+  let due = first + snapshotEvery
+  const machine: Machine = new Machine({
+    ...{ engine: local, gate, index: first },
+    log: (entry) => lab.tell('log', entry),
+    readsEarly: () => duties.readsEarly,
+    between: async (index) => {
+      if (index < due || !duties.leads || !machine.isQuiet) return
+      due = index + snapshotEvery
+      const taken = await gate.exclusively(() => taker.take(index, machine.sessions))
+      if (taken) lab.tell('keep', taken)
+    },
+  })
+  for (const session of snapshot?.sessions ?? []) await machine.restore(session)
+  machine.push(start.entries)
+  let count = 0
+  const engine: Engine = {
+    open: async (login) => {
+      count += 1
+      const id = `${name}.${count}.`
+      const session = await machine.session(id, login)
+      return new ClusterSession(id, session, {
+        ...{ machine, gate },
+        end: () => lab.tell('log', { kind: 'close', sessions: id }),
+        catchUp: async () => {
+          if (duties.readsEarly) return
+          if (!(await lab.ask('confirm'))) throw NO_MAJORITY
+          await machine.done
+        },
+      })
+    },
+  }
+  const open = async () => {
+    await machine.done
+    await startPgServer({
+      ...{ host: '127.0.0.1', port: start.port, engine },
+      mutations: duties.mutants,
+      follows: () => !duties.leads,
+    })
+  }
+  return { machine, open }
+}

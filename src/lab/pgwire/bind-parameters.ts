@@ -1,0 +1,52 @@
+import { fieldReader } from '../../targets/duckdb/copy-in/cell-readers.js'
+import { OID } from '../../types/sql-types.js'
+import type { Bind } from '../../wire/server/frontend-message.js'
+import { decodeUtf8 } from '../../wire/server/message-reader.js'
+import { ProtocolError } from '../../wire/server/protocol-error.js'
+import type { EngineParameter } from '../engine.js'
+import { binaryParameter, declaredType, numericType, parameterOid } from './formats/parameters.js'
+import { formatOf, type PreparedStatement } from './portal.js'
+
+export function bindParameters(bind: Bind, statement: PreparedStatement): EngineParameter[] {
+  const { parameters, parameterFormats: formats } = bind
+  const count = statement.parameterTypes.length
+  if (formats.length > 1 && formats.length !== parameters.length) {
+    throw violation(
+      `bind message has ${formats.length} parameter formats but ${parameters.length} parameters`,
+    )
+  }
+  if (parameters.length !== count) {
+    throw violation(
+      `bind message supplies ${parameters.length} parameters, ` +
+        `but prepared statement "${bind.statement}" requires ${count}`,
+    )
+  }
+  return parameters.map((bytes, index) =>
+    parameter(bytes, formatOf(formats, index), index, statement),
+  )
+}
+
+function parameter(
+  bytes: Buffer | null,
+  format: 0 | 1,
+  index: number,
+  { parameterOids, parameterTypes }: PreparedStatement,
+): EngineParameter {
+  const oid = parameterOids[index] ?? 0
+  const found = parameterTypes[index]
+  const known = declaredType(oid) ?? (found === 'UNKNOWN' ? undefined : found)
+  if (bytes === null) return { type: known, text: null }
+  const text =
+    format === 1
+      ? binaryParameter(bytes, oid === 0 ? parameterOid(found ?? 'UNKNOWN') : oid)
+      : decodeUtf8(bytes)
+  const type = known ?? (oid === OID.numeric ? numericType(text) : undefined)
+  // A list of JSON is read as a list of texts first, see castTexts.
+  const written = type?.replace(/^JSON\b/, 'VARCHAR')
+  return { type, text: written === undefined ? text : fieldReader(written)(text) }
+}
+
+/** A mistake of the client after which its messages can still be read. */
+export function violation(message: string): ProtocolError {
+  return new ProtocolError(message, '08P01', false)
+}

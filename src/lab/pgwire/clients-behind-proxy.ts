@@ -1,0 +1,45 @@
+import type { Socket } from 'node:net'
+import { clusterFault, type Mutations } from '../../faults/mutants.js'
+import { FaultyConnections } from '../../faults/proxy/faulty-connections.js'
+import { Loopback } from '../../faults/proxy/loopback.js'
+import type { MutantStack } from '../../faults/stack.js'
+
+export interface BehindProxyOptions {
+  readonly mutations: Mutations
+  readonly isStandby: () => boolean
+  /** Serves a connection as a healthy node does. */
+  readonly accept: (socket: Socket) => void
+}
+
+/** The clients of a node, which reach it through a proxy in this process while a mutant is on that needs one. */
+export class ClientsBehindProxy {
+  private readonly faulty = new Map<MutantStack, FaultyConnections>()
+  private healthy: Loopback | undefined
+
+  constructor(private readonly options: BehindProxyOptions) {}
+
+  accept(client: Socket): void {
+    const { mutations, isStandby, accept } = this.options
+    const mutants = [...mutations].filter((name) => !clusterFault(name))
+    if (mutants.length === 0) {
+      accept(client)
+      return
+    }
+    const stack = mutants.join('+') as MutantStack
+    const connections =
+      this.faulty.get(stack) ??
+      new FaultyConnections(stack, { connect: () => this.connected(), isStandby })
+    this.faulty.set(stack, connections)
+    connections.accept(client)
+  }
+
+  async close(): Promise<void> {
+    for (const connections of this.faulty.values()) connections.end()
+    await this.healthy?.close()
+  }
+
+  private connected(): Promise<Socket> {
+    this.healthy ??= new Loopback(this.options.accept)
+    return this.healthy.connect()
+  }
+}

@@ -1,0 +1,62 @@
+import {
+  type CopyFromStdin,
+  CopyOptionError,
+  parseCopyFromStdin,
+} from '../../sql/copy-from-stdin.js'
+import { CopyDataError } from '../../targets/duckdb/copy-in/copy-data-error.js'
+import { insertStatement, storedColumns } from '../../targets/duckdb/copy-in/copy-target.js'
+import { rowsOrError } from '../../targets/duckdb/copy-in/read-rows.js'
+import { readFrontendMessage } from '../../wire/server/frontend-message.js'
+import { copyResponse } from '../../wire/server/messages.js'
+import { ProtocolError } from '../../wire/server/protocol-error.js'
+import { EngineError } from '../engine.js'
+import type { Connection, ServedClient } from './connection.js'
+import { refuseIfAborted } from './dialect.js'
+
+/** Undefined for any other statement. Throws ProtocolError for options that are wrong or not supported. */
+export function parseCopyIn(sql: string): CopyFromStdin | undefined {
+  try {
+    return parseCopyFromStdin(sql)
+  } catch (error) {
+    if (!(error instanceof CopyOptionError)) throw error
+    throw new ProtocolError(error.message, error.sqlstate, false)
+  }
+}
+
+/** Asks the client for rows, inserts all of them or none, and completes the command. */
+export async function copyIn(
+  copy: CopyFromStdin,
+  { connection, session }: ServedClient,
+): Promise<void> {
+  refuseIfAborted(session) // Without any row, DuckDB gets no statement that it could refuse.
+  const columns = await storedColumns(
+    copy,
+    async (sql) => (await session.describe(sql, [])).columns ?? [],
+  )
+  connection.send(copyResponse('G', columns.length, copy.format === 'binary' ? 1 : 0))
+  const data = Buffer.concat(await copyMessages(connection))
+  const execute = (text: string) => session.execute(text, [])
+  const rows = await rowsOrError(data, { copy, columns }, execute).catch((error: unknown) => {
+    throw error instanceof CopyDataError
+      ? new EngineError(error.message, 'conversion', '22P04')
+      : error
+  })
+  const parameter = { type: 'VARCHAR', text: JSON.stringify(rows) }
+  await session.execute(insertStatement({ copy, columns }, '$1'), [parameter])
+  connection.complete('COPY', rows.length)
+}
+
+/** The contents of the messages with data, until the client says that there are no more. */
+async function copyMessages(connection: Connection): Promise<readonly Buffer[]> {
+  const pieces: Buffer[] = []
+  for (;;) {
+    const frame = await connection.messageFrame()
+    const message = frame && readFrontendMessage(frame)
+    if (message?.kind === 'copy-data') pieces.push(Buffer.from(message.bytes))
+    else if (message?.kind === 'copy-done') return pieces
+    else if (message?.kind !== 'flush' && message?.kind !== 'sync') {
+      const reason = message?.kind === 'copy-fail' ? message.reason : 'unexpected message'
+      throw new ProtocolError(`COPY from stdin failed: ${reason}`, '57014', false)
+    }
+  }
+}

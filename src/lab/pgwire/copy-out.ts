@@ -1,0 +1,84 @@
+import { significantTokens } from '../../sql/lexer.js'
+import { BINARY_HEADER, copyField, END_OF_BINARY_ROWS } from '../../wire/client/copy-writer.js'
+import { bare, copyResponse, dataRow, type Row } from '../../wire/server/messages.js'
+import { ProtocolError } from '../../wire/server/protocol-error.js'
+import { EngineError } from '../engine.js'
+import type { ServedClient } from './connection.js'
+import { copyIn, parseCopyIn } from './copy-in.js'
+import { withRowNumbers } from './ctid.js'
+import { cellsOfRow, wireColumns } from './portal.js'
+
+/** `COPY (query) TO STDOUT` or `COPY table (columns) TO STDOUT`, with PostgreSQL's defaults for the format. */
+export interface CopyOut {
+  readonly query: string
+  readonly isBinary: boolean
+}
+
+/** Undefined for any other statement. Throws ProtocolError for other formats than text and binary. */
+export function parseCopyOut(sql: string): CopyOut | undefined {
+  if (!/\bto\s+stdout\b/i.test(sql)) return undefined
+  const tokens = significantTokens(sql)
+  const words = tokens.map(({ text }) => text.toUpperCase())
+  const to = words.findLastIndex((word, at) => word === 'TO' && words[at + 1] === 'STDOUT')
+  if (words[0] !== 'COPY' || to < 2) return undefined
+  const options = words.slice(to + 2).join('')
+  const format = /^(?:WITH)?(?:\(FORMAT['"]?(TEXT|BINARY)['"]?\)|(BINARY))?;?$/.exec(options)
+  if (!format) {
+    const message = 'only COPY TO STDOUT in text and binary format is supported'
+    throw new ProtocolError(message, '0A000', false)
+  }
+  const isBinary = (format[1] ?? format[2]) === 'BINARY'
+  const what = sql.slice(tokens[1]?.start, tokens[to]?.start).trim()
+  if (words[1] === '(') return { query: what.slice(1, -1), isBinary }
+  const open = words.indexOf('(')
+  if (open < 0 || open > to) return { query: `SELECT * FROM ${what}`, isBinary }
+  const list = sql.slice((tokens[open]?.start ?? 0) + 1, tokens[to - 1]?.start)
+  const table = sql.slice(tokens[1]?.start, tokens[open]?.start)
+  return { query: `SELECT ${list} FROM ${table}`, isBinary }
+}
+
+/** Executes a COPY between the client and the database. False for any other statement. */
+export async function executeCopy(sql: string, client: ServedClient): Promise<boolean> {
+  const copy = parseCopyIn(sql)
+  const copied = copy ? undefined : parseCopyOut(sql)
+  if (copy) await copyIn(copy, client)
+  else if (copied) await copyOut(copied, client)
+  return copy !== undefined || copied !== undefined
+}
+
+/** Executes the query and sends each row as a message. An error of the query comes before the first message. */
+async function copyOut(
+  { query, isBinary }: CopyOut,
+  { connection, session }: ServedClient,
+): Promise<void> {
+  const { columns, rows } = await session.execute(
+    isBinary ? withRowNumbers(query, 'binary') : query,
+    [],
+  )
+  if (!columns) {
+    const message = 'Not implemented Error: COPY query must return rows'
+    throw new EngineError(message, 'not-implemented', '0A000')
+  }
+  const format = isBinary ? 1 : 0
+  const wire = wireColumns(columns, [format])
+  const send = (body: Buffer) => connection.send({ type: 'd', body })
+  connection.send(copyResponse('H', wire.length, format))
+  // As in PostgreSQL, one message has the header and the first row. DuckDB's postgres extension relies on it.
+  let before = isBinary ? BINARY_HEADER : NOTHING
+  for (const row of rows) {
+    const cells = cellsOfRow(wire, row)
+    // A row in binary has the form of a DataRow.
+    send(isBinary ? Buffer.concat([before, dataRow(cells).body]) : textLine(cells))
+    before = NOTHING
+    await connection.flushIfLarge()
+  }
+  if (isBinary) send(Buffer.concat([before, END_OF_BINARY_ROWS]))
+  connection.send(bare('c'))
+  connection.complete('COPY', rows.length)
+}
+
+const NOTHING = Buffer.alloc(0)
+
+function textLine(cells: Row): Buffer {
+  return Buffer.from(`${cells.map((cell) => copyField(cell?.toString() ?? null)).join('\t')}\n`)
+}

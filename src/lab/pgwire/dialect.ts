@@ -1,0 +1,131 @@
+import { tokenize } from '../../sql/lexer.js'
+import { splitStatements } from '../../sql/split.js'
+import type { Description } from '../../targets/duckdb/describe.js'
+import {
+  EngineError,
+  type EngineParameter,
+  type EngineResult,
+  type EngineSession,
+} from '../engine.js'
+import { PassingSession } from '../passing-session.js'
+import { withRowNumbers } from './ctid.js'
+import { withTypeOids } from './pg-attribute.js'
+import { type Shim, shimFor } from './shims.js'
+
+/** A session for clients that expect PostgreSQL. Statements that only PostgreSQL knows are answered or rewritten. */
+export class DialectSession extends PassingSession {
+  /** `open` gives a new session for DISCARD ALL; `deallocate` removes one statement or all, false if there is none. */
+  constructor(
+    inner: EngineSession,
+    private readonly open: () => Promise<EngineSession>,
+    private readonly deallocate: (name: string | undefined) => boolean,
+  ) {
+    super(inner)
+  }
+
+  /** DuckDB's parser cannot check a text that contains a statement which only PostgreSQL knows. */
+  override async split(sql: string): Promise<readonly string[]> {
+    const texts = splitStatements(sql).map(({ text }) => text)
+    if (texts.some((text) => shimFor(text))) return texts
+    return this.inner.split(sql)
+  }
+
+  override async describe(
+    sql: string,
+    parameterTypes: readonly (string | undefined)[],
+  ): Promise<Description> {
+    const shim = shimFor(sql)
+    switch (shim?.kind) {
+      case undefined:
+        return this.inner.describe(forDuckDB(sql), parameterTypes)
+      case 'answer':
+        return { parameters: [], columns: shim.result.columns }
+      default:
+        return { parameters: [], columns: undefined }
+    }
+  }
+
+  override async execute(
+    sql: string,
+    parameters: readonly EngineParameter[],
+  ): Promise<EngineResult> {
+    const shim = shimFor(sql)
+    return shim ? this.answer(shim) : this.inner.execute(forDuckDB(sql), parameters)
+  }
+
+  private async answer(shim: Shim): Promise<EngineResult> {
+    switch (shim.kind) {
+      case 'answer':
+        refuseIfAborted(this.inner)
+        return shim.result
+      case 'deallocate':
+        return this.answerDeallocate(shim)
+      case 'renew':
+        return this.renew()
+      case 'rewrite': {
+        let last: EngineResult | undefined
+        for (const sql of shim.statements) last = await this.inner.execute(sql, [])
+        return last ?? NOTHING
+      }
+    }
+  }
+
+  private async answerDeallocate(
+    shim: Extract<Shim, { readonly kind: 'deallocate' }>,
+  ): Promise<EngineResult> {
+    refuseIfAborted(this.inner)
+    const { name, verb, otherwise } = shim
+    if (this.deallocate(name) || otherwise === undefined) return { ...NOTHING, verb }
+    return this.inner.execute(otherwise, [])
+  }
+
+  private async renew(): Promise<EngineResult> {
+    refuseIfAborted(this.inner)
+    if (this.inner.status() !== 'I')
+      throw new EngineError(
+        'DISCARD ALL cannot run inside a transaction block',
+        'transaction',
+        '25001',
+      )
+    this.deallocate(undefined)
+    const before = this.inner
+    this.inner = await this.open()
+    await before.close()
+    return { ...NOTHING, verb: 'DISCARD ALL' }
+  }
+}
+
+/** What PostgreSQL's clients say of types, rows and bytes, in DuckDB's way. */
+function forDuckDB(sql: string): string {
+  const greeting = GREETINGS.find(([asked]) => asked.test(sql))
+  if (greeting) return sql.replace(...greeting)
+  return withRowNumbers(withInlinedBytes(withTypeOids(sql)), 'text')
+}
+
+/** What clients ask at every connect. DuckDB has these functions in another schema or not at all. */
+const GREETINGS: readonly (readonly [asked: RegExp, instead: string])[] = [
+  [/^\s*select\s+pg_catalog\.version\(\)\s*$/i, 'SELECT version() AS version'],
+  [/^\s*select\s+pg_advisory_unlock_all\(\)\s*$/i, "SELECT '' AS pg_advisory_unlock_all"],
+]
+
+const NOTHING: EngineResult = { columns: undefined, rows: [], verb: '', affected: undefined }
+
+/** Throws as DuckDB does in a transaction that has failed, for statements that it is not asked for. */
+export function refuseIfAborted(session: EngineSession): void {
+  if (session.status() !== 'E') return
+  const message = 'TransactionContext Error: Current transaction is aborted (please ROLLBACK)'
+  throw new EngineError(message, 'transaction', '25P02')
+}
+
+const INLINED = /^\s*insert\s+into\s+[^\s(]*ducklake_inlined_data_/i
+const HEX = /^'\\x((?:[0-9a-f]{2})*)'$/i
+
+/** DuckLake writes `'\xc3a9'` for two bytes, as PostgreSQL reads it. To DuckDB it is one byte and the letters `a9`. */
+export function withInlinedBytes(sql: string): string {
+  if (!INLINED.test(sql)) return sql
+  const texts = tokenize(sql).map(({ kind, text }) => {
+    const hex = kind === 'string' ? HEX.exec(text)?.[1] : undefined
+    return hex === undefined ? text : `'${hex.replace(/../g, '\\x$&')}'`
+  })
+  return texts.join('')
+}

@@ -1,0 +1,45 @@
+import type { PgKind } from '../../../types/sql-types.js'
+import {
+  clockText,
+  floatText,
+  intervalParts,
+  shortened,
+  withShortOffset,
+} from '../../../values/duckdb/duckdb-scalar-text.js'
+
+/** How PostgreSQL's text differs from canonical text, as psql shows it with `DateStyle = ISO` in UTC. */
+export const PG_TEXT: Readonly<Partial<Record<PgKind, (canonical: string) => string>>> = {
+  bool: (cell) => cell.slice(0, 1),
+  float4: (cell) => numberText(cell, 5),
+  float8: (cell) => numberText(cell, 14),
+  time: shortened,
+  timetz: withShortOffset,
+  timestamp: shortened,
+  timestamptz: shortened,
+  interval: intervalText,
+}
+
+function numberText(shortest: string, exponentMax: number): string {
+  if (shortest === 'nan') return 'NaN'
+  if (shortest.endsWith('inf')) return shortest.replace('inf', 'Infinity')
+  return floatText(shortest, exponentMax)
+}
+
+/** Such as `1 year 2 mons -3 days +04:05:06.789`: after a negative part, a positive one has a sign. */
+function intervalText(cell: string): string {
+  const [months, days, micros] = intervalParts(cell)
+  const parts: string[] = []
+  let afterNegative = false
+  const add = (count: number, unit: string) => {
+    if (count === 0) return
+    const sign = afterNegative && count > 0 ? '+' : ''
+    parts.push(`${sign}${count} ${unit}${count === 1 ? '' : 's'}`)
+    afterNegative = count < 0
+  }
+  add(Math.trunc(months / 12), 'year')
+  add(months % 12, 'mon')
+  add(days, 'day')
+  if (micros !== 0n || parts.length === 0)
+    parts.push((afterNegative && micros >= 0n ? '+' : '') + clockText(micros))
+  return parts.join(' ')
+}

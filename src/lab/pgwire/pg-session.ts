@@ -1,0 +1,122 @@
+import { asksForCopyData } from '../../sql/copy-from-stdin.js'
+import { splitStatements } from '../../sql/split.js'
+import { type FrontendMessage, readFrontendMessage } from '../../wire/server/frontend-message.js'
+import { bare, dataRow, errorResponse, ready, rowDescription } from '../../wire/server/messages.js'
+import { ProtocolError } from '../../wire/server/protocol-error.js'
+import { EngineError, type EngineResult, type EngineSession } from '../engine.js'
+import type { Connection, ServedClient } from './connection.js'
+import { executeCopy } from './copy-out.js'
+import { DialectSession } from './dialect.js'
+import { ExtendedQuery } from './extended-query.js'
+import { cellsOfRow, wireColumns } from './portal.js'
+import { sqlstateOf } from './sqlstate.js'
+
+const CANCEL_AGAIN_MS = 10
+
+/** When one of these messages fails, everything is skipped until a Sync. */
+const EXTENDED = new Set<FrontendMessage['kind']>(['parse', 'bind', 'describe', 'execute', 'close'])
+
+/** Answers an authenticated client until it leaves. Messages are answered one at a time and in order. */
+export class PgSession implements ServedClient {
+  private readonly extended: ExtendedQuery
+  readonly session: EngineSession
+  private skipping = false
+  private cancelling: NodeJS.Timeout | undefined
+  private isClosed = false
+
+  constructor(
+    readonly connection: Connection,
+    session: EngineSession,
+    open: () => Promise<EngineSession>,
+  ) {
+    this.session = new DialectSession(session, open, (name) => this.extended.deallocate(name))
+    this.extended = new ExtendedQuery(this)
+  }
+
+  /** Interrupts until the answer is complete: DuckDB loses an interrupt that comes before its query has begun. */
+  cancel(): void {
+    if (this.connection.isWaiting || this.isClosed) return
+    this.session.cancel()
+    clearInterval(this.cancelling)
+    this.cancelling = setInterval(() => this.session.cancel(), CANCEL_AGAIN_MS)
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true
+    clearInterval(this.cancelling)
+    await this.session.close()
+  }
+
+  async run(): Promise<void> {
+    this.ready()
+    for (;;) {
+      const frame = await this.connection.messageFrame()
+      const message = frame && readFrontendMessage(frame)
+      if (!message || message.kind === 'terminate') return
+      await this.answer(message)
+    }
+  }
+
+  private async answer(message: FrontendMessage): Promise<void> {
+    if (message.kind === 'sync') return this.sync()
+    if (this.skipping) return
+    try {
+      if (message.kind === 'query') await this.simpleQuery(message.sql)
+      else await this.extended.answer(message)
+    } catch (error) {
+      this.failed(error, message.kind)
+    }
+    if (message.kind === 'query') this.ready()
+  }
+
+  private sync(): void {
+    this.skipping = false
+    this.ready()
+  }
+
+  private ready(): void {
+    clearInterval(this.cancelling)
+    this.extended.endOfBatch()
+    this.connection.send(ready(this.session.status()))
+  }
+
+  private failed(error: unknown, kind: FrontendMessage['kind']): void {
+    if (error instanceof EngineError) {
+      const report = { sqlstate: sqlstateOf(error), message: error.message }
+      this.connection.send(errorResponse({ severity: 'ERROR', ...report }))
+    } else if (error instanceof ProtocolError && !error.fatal) {
+      const { sqlstate, message } = error
+      this.connection.send(errorResponse({ severity: 'ERROR', sqlstate, message }))
+    } else throw error
+    this.skipping = EXTENDED.has(kind)
+  }
+
+  /** As in DuckDB, each statement commits by itself, and the first error ends the text. */
+  private async simpleQuery(sql: string): Promise<void> {
+    this.extended.forgetUnnamed()
+    // DuckDB's parser does not take every COPY that PostgreSQL's clients send: `(FORMAT BINARY)` is an error there.
+    const texts = asksForCopyData(sql)
+      ? splitStatements(sql).map(({ text }) => text)
+      : await this.session.split(sql)
+    if (texts.length === 0) this.connection.send(bare('I'))
+    for (const text of texts) await this.oneStatement(text)
+  }
+
+  private async oneStatement(text: string): Promise<void> {
+    if (await executeCopy(text, this)) return
+    await this.sendResult(await this.session.execute(text, []))
+  }
+
+  private async sendResult({ columns, rows, verb, affected }: EngineResult): Promise<void> {
+    const { connection } = this
+    if (columns) {
+      const wire = wireColumns(columns, [])
+      connection.send(rowDescription(wire))
+      for (const row of rows) {
+        connection.send(dataRow(cellsOfRow(wire, row)))
+        await connection.flushIfLarge()
+      }
+    }
+    connection.complete(verb, affected ?? rows.length)
+  }
+}

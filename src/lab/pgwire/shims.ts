@@ -1,0 +1,117 @@
+import { identifierName } from '../../sql/identifiers.js'
+import { significantTokens } from '../../sql/lexer.js'
+import type { EngineResult } from '../engine.js'
+import { POSTGRES_SETTINGS } from './settings.js'
+
+/** What to do instead of executing a statement that only PostgreSQL knows. */
+export type Shim =
+  | { readonly kind: 'answer'; readonly result: EngineResult }
+  /** Executed one after the other; the last one's result is the answer. */
+  | { readonly kind: 'rewrite'; readonly statements: readonly string[] }
+  /** DISCARD ALL */
+  | { readonly kind: 'renew' }
+  | {
+      readonly kind: 'deallocate'
+      /** Undefined for all statements. */
+      readonly name: string | undefined
+      readonly verb: string
+      /** Executed when the protocol has no prepared statement with this name. */
+      readonly otherwise: string | undefined
+    }
+
+/** Undefined for the statements that are passed on to DuckDB, which are nearly all. */
+export function shimFor(sql: string): Shim | undefined {
+  const first = /^[\s(]*([A-Za-z]+)/.exec(sql)?.[1]?.toUpperCase()
+  const shim = first === undefined ? undefined : SHIMS[first]
+  return shim?.(
+    significantTokens(sql).map(({ text }) => text),
+    sql,
+  )
+}
+
+/** Gets the words of a statement and its text. */
+const SHIMS: Readonly<Record<string, (words: readonly string[], sql: string) => Shim | undefined>> =
+  {
+    SET: setStatement,
+    RESET: ([, name = '']) =>
+      /^all$/i.test(name) || POSTGRES_SETTINGS.has(settingName(name)) ? done('RESET') : undefined,
+    SHOW: showStatement,
+    DISCARD: ([, what = '']) =>
+      /^all$/i.test(what) ? { kind: 'renew' } : done(`DISCARD ${what.toUpperCase()}`),
+    DEALLOCATE: deallocateStatement,
+    UNLISTEN: () => done('UNLISTEN'),
+    // There are no cursors to close.
+    CLOSE: ([, what = '']) => (/^all$/i.test(what) ? done('CLOSE CURSOR ALL') : undefined),
+    BEGIN: beginStatement,
+    START: beginStatement,
+    DROP: (_, sql) => forEachName(sql, /^\s*drop\s+\w+\s+(?:if\s+exists\s+)?/i),
+    TRUNCATE: (_, sql) => forEachName(sql, /^\s*truncate\s+(?:table\s+)?/i),
+    CREATE: createStatement,
+  }
+
+function done(verb: string): Shim {
+  return {
+    kind: 'answer',
+    result: { columns: undefined, rows: [], verb, affected: undefined },
+  }
+}
+
+function setStatement([, ...words]: readonly string[]): Shim | undefined {
+  const isIgnored = /^(?:session characteristics|transaction|names)\b/i.test(words.join(' '))
+  const name = /^(?:session|local)$/i.test(words[0] ?? '') ? words[1] : words[0]
+  return isIgnored || POSTGRES_SETTINGS.has(settingName(name ?? '')) ? done('SET') : undefined
+}
+
+function settingName(word: string): string {
+  return word.replace(/^"(.*)"$/, '$1').toLowerCase()
+}
+
+/** DuckDB's own SHOW is about tables, so only SHOW with the name of a setting is answered here. */
+function showStatement([, ...words]: readonly string[]): Shim | undefined {
+  const isLevel = /^transaction isolation level\b/i.test(words.join(' '))
+  if (!isLevel && words.length !== 1) return undefined
+  const name = isLevel ? 'transaction_isolation' : settingName(words[0] ?? '')
+  if (name === 'timezone') return shown('TimeZone', 'UTC')
+  const value = POSTGRES_SETTINGS.get(name)
+  return value === undefined ? undefined : shown(name, value)
+}
+
+function shown(name: string, value: string): Shim {
+  const columns = [{ name, type: 'VARCHAR' }]
+  return { kind: 'answer', result: { columns, rows: [[value]], verb: 'SHOW', affected: undefined } }
+}
+
+function deallocateStatement([, ...words]: readonly string[], sql: string): Shim {
+  const [name = ''] = /^prepare$/i.test(words[0] ?? '') ? words.slice(1) : words
+  if (/^all$/i.test(name))
+    return { kind: 'deallocate', name: undefined, verb: 'DEALLOCATE ALL', otherwise: undefined }
+  const plain = name.startsWith('"') ? identifierName(name) : name.toLowerCase()
+  return { kind: 'deallocate', name: plain, verb: 'DEALLOCATE', otherwise: sql }
+}
+
+/** DuckDB knows READ ONLY and READ WRITE, but has only one isolation level, which is used for any that is asked for. */
+function beginStatement(words: readonly string[]): Shim | undefined {
+  const has = (pattern: RegExp) => words.some((word) => pattern.test(word))
+  if (!has(/^(?:isolation|deferrable)$/i)) return undefined
+  const readOnly = has(/^only$/i) ? ' READ ONLY' : ''
+  return { kind: 'rewrite', statements: [`BEGIN TRANSACTION${readOnly}`] }
+}
+
+const NAME = '(?:"[^",]+"|\\w+)(?:\\.(?:"[^",]+"|\\w+))*'
+const NAMES = new RegExp(`^(${NAME}(?:\\s*,\\s*${NAME})+)(\\s+(?:cascade|restrict))?\\s*$`, 'i')
+
+/** DuckDB drops and truncates one object at a time, so `DROP TABLE a, b` becomes two statements. */
+function forEachName(sql: string, head: RegExp): Shim | undefined {
+  const [begin = ''] = head.exec(sql) ?? []
+  const [, names, end = ''] = NAMES.exec(sql.slice(begin.length)) ?? []
+  if (begin === '' || names === undefined) return undefined
+  return { kind: 'rewrite', statements: names.split(',').map((name) => begin + name.trim() + end) }
+}
+
+/** Removes `fillfactor`, which means nothing to DuckDB, and `ON COMMIT DROP`: the table ends with its session. */
+function createStatement(_: readonly string[], sql: string): Shim | undefined {
+  const plain = sql
+    .replace(/\)\s*with\s*\(\s*fillfactor\s*=\s*\d+\s*\)\s*$/i, ')')
+    .replace(/\)\s*on\s+commit\s+drop\s*$/i, ')')
+  return plain === sql ? undefined : { kind: 'rewrite', statements: [plain] }
+}

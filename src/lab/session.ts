@@ -1,0 +1,169 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import type { TransactionStatus } from '../model/outcome.js'
+import { splitStatements } from '../sql/split.js'
+import type { Description } from '../targets/duckdb/describe.js'
+import {
+  EngineError,
+  type EngineParameter,
+  type EngineResult,
+  type EngineSession,
+} from './engine.js'
+import { type Machine, type MachineSession, NO_MAJORITY } from './machine.js'
+import type { ReadGate } from './read-gate.js'
+import { type ReadLevel, readLevelStatement } from './read-level.js'
+import { bindVolatile } from './statement/bind-volatile.js'
+import { handlingOf } from './statement/classify.js'
+import { interruptionOf } from './statement/interruption.js'
+
+/** As long as a node takes to start again, so that what needs a majority waits for it. */
+const MAJORITY_WAIT_MS = 3_000
+const RETRY_MS = 50
+
+export interface SessionHost {
+  readonly machine: Machine
+  readonly gate: ReadGate
+  /** Resolves when the node has executed every acknowledged write; throws where no majority is up. */
+  readonly catchUp: () => Promise<void>
+  /** Ends the session on all nodes. */
+  readonly end: () => void
+}
+
+/** A client's session. Its node answers reads by itself; everything else goes through the log to all nodes. */
+export class ClusterSession implements EngineSession {
+  private level: ReadLevel = 'local'
+  /** Interrupts what the client waits for, where that is possible. */
+  private interrupt: (() => void) | undefined
+  private isLogged = false
+
+  constructor(
+    private readonly id: string,
+    private readonly session: MachineSession,
+    private readonly host: SessionHost,
+  ) {}
+
+  private get engine(): EngineSession {
+    return this.session.engine
+  }
+
+  async split(sql: string): Promise<readonly string[]> {
+    const texts = splitStatements(sql).map(({ text }) => text)
+    // DuckDB 2.0 refuses a setting whose name has a dot, and the read level is none of DuckDB's.
+    if (texts.some((text) => readLevelStatement(text, this.level))) return texts
+    return this.engine.split(sql)
+  }
+
+  async describe(sql: string, types: readonly (string | undefined)[]): Promise<Description> {
+    const level = readLevelStatement(sql, this.level)
+    if (level) return { parameters: [], columns: level.result.columns }
+    if (this.status() !== 'T') return this.read(() => this.engine.describe(sql, types))
+    const entry = {
+      session: this.id,
+      login: this.session.login,
+      sql,
+      types: types.map((one) => one ?? ''),
+    }
+    return withMajority(() => this.host.machine.submit({ kind: 'describe', ...entry }))
+  }
+
+  async execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult> {
+    const level = readLevelStatement(sql, this.level)
+    if (level) {
+      this.level = level.level
+      return level.result
+    }
+    const handling = handlingOf(sql)
+    if (handling.kind === 'refuse') throw notReplicated(handling.because)
+    // A read of a transaction may fail, and then the transaction has to fail on each node.
+    if (handling.kind === 'read' && this.status() === 'I')
+      return this.interruptible(
+        () => this.engine.cancel(),
+        () => this.read(() => this.engine.execute(sql, parameters)),
+      )
+    const isPlain = handling.kind === 'read' || handling.kind === 'logged'
+    return this.log(sql, parameters, isPlain ? undefined : handling.kind)
+  }
+
+  status(): TransactionStatus {
+    return this.engine.status()
+  }
+
+  cancel(): void {
+    this.interrupt?.()
+  }
+
+  async close(): Promise<void> {
+    if (this.isLogged) this.host.end()
+    else await this.host.machine.close(this.id)
+  }
+
+  private async read<T>(call: () => Promise<T>): Promise<T> {
+    const { gate, catchUp } = this.host
+    if (this.level === 'linearizable' && this.status() === 'I') await withMajority(catchUp)
+    return gate.read(call)
+  }
+
+  private async log(
+    sql: string,
+    parameters: readonly EngineParameter[],
+    leaves: 'setting' | 'temporary' | undefined,
+  ): Promise<EngineResult> {
+    const { id, session } = this
+    const { login } = session
+    const isOpen = this.status() === 'T'
+    const bound =
+      this.status() === 'E' ? sql : await bindVolatile(sql, (calls) => this.evaluate(calls))
+    const entry = { kind: 'execute', session: id, login, sql: bound, parameters, leaves } as const
+    this.isLogged = true
+    return this.interruptible(
+      () => void (isOpen && this.interruptLogged(sql)),
+      () => withMajority(() => this.host.machine.submit(entry)),
+    )
+  }
+
+  /** A write outside of a transaction goes on, because another node may have committed it. */
+  private async interruptLogged(sql: string): Promise<void> {
+    const { machine, gate } = this.host
+    const { interrupt } = this
+    const interruption = interruptionOf(sql)
+    const isDrawn =
+      interruption === 'without-sequences' && (await gate.read(() => machine.hasSequences()))
+    // The client may have its answer by now, and wait for another one.
+    if (interruption !== 'never' && !isDrawn && this.interrupt === interrupt)
+      machine.interrupt(this.id)
+  }
+
+  private async interruptible<T>(interrupt: () => void, call: () => Promise<T>): Promise<T> {
+    this.interrupt = interrupt
+    return call().finally(() => {
+      this.interrupt = undefined
+    })
+  }
+
+  /** On the session's own connection: now() is the start of its transaction, and dates depend on its time zone. */
+  private async evaluate(expressions: readonly string[]): Promise<readonly string[]> {
+    const shown = expressions.map((_, at) => `CAST(e${at} AS VARCHAR), typeof(e${at})`).join(', ')
+    const named = expressions.map((expression, at) => `${expression} AS e${at}`).join(', ')
+    const { rows } = await this.engine.execute(`SELECT ${shown} FROM (SELECT ${named})`, [])
+    const [row = []] = rows
+    return expressions.map((_, at) => `CAST('${row[2 * at]}' AS ${row[2 * at + 1]})`)
+  }
+}
+
+async function withMajority<T>(call: () => Promise<T>): Promise<T> {
+  for (let left = MAJORITY_WAIT_MS; ; left -= RETRY_MS) {
+    try {
+      return await call()
+    } catch (error) {
+      if (error !== NO_MAJORITY || left <= 0) throw error
+      await pause(RETRY_MS)
+    }
+  }
+}
+
+function notReplicated(because: string): EngineError {
+  return new EngineError(
+    `Not implemented Error: the lab cannot replicate this: ${because}`,
+    'not-implemented',
+    '0A000',
+  )
+}

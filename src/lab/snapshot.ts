@@ -1,0 +1,138 @@
+import { cpSync, mkdirSync, rmSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
+import { EngineError, type EngineSession, type Login } from './engine.js'
+import type { MachineSession } from './machine.js'
+
+/** DuckDB's name of the database in memory, which it has from the start. */
+const MAIN = 'memory'
+/** The name under which a file of a snapshot is attached while it is written or read. */
+const COPY = 'goldeneye_lab_snapshot'
+/** The folder with the files of attached databases. */
+const FILES = 'files'
+
+/** What the entries of the log up to `index` have made. The data are in files, in a folder that is called like the index. */
+export interface Snapshot {
+  readonly index: number
+  readonly databases: readonly SavedDatabase[]
+  readonly sessions: readonly SavedSession[]
+  /** Settings of the process that differ from those at its start. */
+  readonly settings: readonly (readonly [name: string, value: string])[]
+}
+
+interface SavedDatabase {
+  readonly name: string
+  /** Below the working directory of a node; undefined for one in memory. */
+  readonly path?: string
+  readonly isReadOnly: boolean
+}
+
+/** An idle session. Its settings are enough to restore it. */
+export interface SavedSession {
+  readonly id: string
+  readonly login: Login
+  readonly settings: readonly string[]
+}
+
+export class SnapshotTaker {
+  private constructor(
+    private readonly admin: EngineSession,
+    /** The folder of all snapshots. */
+    private readonly folder: string,
+    /** The settings at the start of the process. */
+    private readonly defaults: ReadonlyMap<string, string>,
+  ) {}
+
+  static async open(admin: EngineSession, folder: string): Promise<SnapshotTaker> {
+    return new SnapshotTaker(admin, folder, await settingsOf(admin))
+  }
+
+  /** Makes a snapshot while nobody uses the database. Undefined where DuckDB cannot copy what is there. */
+  async take(
+    index: number,
+    sessions: ReadonlyMap<string, MachineSession>,
+  ): Promise<Snapshot | undefined> {
+    const place = join(this.folder, String(index))
+    rmSync(place, { recursive: true, force: true })
+    mkdirSync(place, { recursive: true })
+    try {
+      const databases = await this.databases()
+      for (const database of databases) await this.save(database, place)
+      cpSync('.', join(place, FILES), { recursive: true })
+      const settings = [...(await settingsOf(this.admin))].filter(
+        ([name, value]) => this.defaults.get(name) !== value,
+      )
+      const saved = [...sessions]
+        .map(([id, session]) => ({ id, login: session.login, settings: session.settings }))
+        .filter((session) => session.settings.length > 0)
+      return { index, databases, sessions: saved, settings }
+    } catch (error) {
+      if (!(error instanceof EngineError)) throw error
+      rmSync(place, { recursive: true, force: true })
+      return undefined
+    }
+  }
+
+  /** Restores a snapshot in an empty DuckDB, except for its sessions. */
+  async load({ index, databases, settings }: Snapshot): Promise<void> {
+    const place = join(this.folder, String(index))
+    cpSync(join(place, FILES), '.', { recursive: true })
+    for (const [name, value] of settings)
+      await this.run(`SET GLOBAL ${quoteIdentifier(name)} = ${quoteString(value)}`)
+    for (const { name, path, isReadOnly } of databases) {
+      const how = isReadOnly ? ' (READ_ONLY)' : ''
+      if (name !== MAIN)
+        await this.run(
+          `ATTACH ${quoteString(path ?? ':memory:')} AS ${quoteIdentifier(name)}${how}`,
+        )
+      if (path === undefined) await this.copy(name, { place, isSaved: true })
+    }
+  }
+
+  private async databases(): Promise<readonly SavedDatabase[]> {
+    const { rows } = await this.admin.execute(
+      'SELECT database_name, path, readonly FROM duckdb_databases() WHERE NOT internal ORDER BY database_oid',
+      [],
+    )
+    return rows.map(([name, path, isReadOnly]) => ({
+      name: String(name),
+      ...(path && path !== ':memory:' ? { path: relative('.', String(path)) } : {}),
+      isReadOnly: isReadOnly === true,
+    }))
+  }
+
+  private async save({ name, path, isReadOnly }: SavedDatabase, place: string): Promise<void> {
+    if (path === undefined) await this.copy(name, { place, isSaved: false })
+    else if (!isReadOnly) await this.run(`CHECKPOINT ${quoteIdentifier(name)}`)
+  }
+
+  /** Copies a database in memory to its file, or back. */
+  private async copy(
+    name: string,
+    { place, isSaved }: { readonly place: string; readonly isSaved: boolean },
+  ): Promise<void> {
+    const file = quoteString(join(place, `${Buffer.from(name).toString('hex')}.duckdb`))
+    const how = isSaved ? 'READ_ONLY' : "STORAGE_VERSION 'latest'"
+    await this.run(`ATTACH ${file} AS ${COPY} (HIDDEN, ${how})`)
+    const [from, to] = isSaved ? [COPY, quoteIdentifier(name)] : [quoteIdentifier(name), COPY]
+    try {
+      await this.run(`COPY FROM DATABASE ${from} TO ${to}`)
+    } finally {
+      await this.run(`DETACH ${COPY}`)
+    }
+  }
+
+  private async run(sql: string): Promise<void> {
+    await this.admin.execute(sql, [])
+  }
+}
+
+/** As a session sees them that has set nothing. */
+async function settingsOf(admin: EngineSession): Promise<ReadonlyMap<string, string>> {
+  const { rows } = await admin.execute(
+    `SELECT name, value FROM duckdb_settings() WHERE value IS NOT NULL
+     AND name NOT IN ('schema', 'search_path', 'TimeZone', 'threads', 'memory_limit', 'max_memory')`,
+    [],
+  )
+  return new Map(rows.map(([name, value]) => [String(name), String(value)]))
+}

@@ -1,0 +1,39 @@
+import { placedTokens, type TokenWithDepth } from '../../sql/placed-tokens.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { writtenBySetting } from '../../targets/duckdb/confine.js'
+import { refusal } from './refuse.js'
+
+/** Only a `read` is not logged. A `setting` changes only the session, and `temporary` is held by its connection. */
+export type Handling =
+  | { readonly kind: 'read' | 'setting' | 'temporary' | 'logged' }
+  | { readonly kind: 'refuse'; readonly because: string }
+
+const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE'])
+const SETTINGS = new Set(['SET', 'RESET', 'USE'])
+const TEMPORARY = new Set(['TEMP', 'TEMPORARY'])
+const BY_NAME = new Set(['PREPARE', 'EXECUTE', 'DEALLOCATE'])
+
+/** Decides only by the tokens of the statement. */
+export function handlingOf(sql: string): Handling {
+  const tokens = placedTokens(sql)
+  const kind = statementKind(sql)
+  const because = refusal(kind, tokens) ?? writtenBySetting(sql)
+  if (because !== undefined) return { kind: 'refuse', because }
+  if (SETTINGS.has(kind)) return { kind: 'setting' }
+  if (isRead(kind, tokens)) return { kind: 'read' }
+  const isHeld = BY_NAME.has(kind) || (kind.startsWith('CREATE') && isTemporary(tokens))
+  return { kind: isHeld ? 'temporary' : 'logged' }
+}
+
+function isRead(kind: string, tokens: readonly TokenWithDepth[]): boolean {
+  if (READS.has(kind)) return !tokens.some(({ word }) => word === 'NEXTVAL')
+  if (kind === 'PRAGMA') return !tokens.some(({ word }) => word === '=')
+  if (kind !== 'EXPLAIN') return false
+  return !tokens.slice(0, 6).some(({ word }) => word === 'ANALYZE')
+}
+
+function isTemporary(tokens: readonly TokenWithDepth[]): boolean {
+  const [first, second] = tokens.slice(1).filter(({ word }) => word !== 'OR' && word !== 'REPLACE')
+  if (TEMPORARY.has(first?.word ?? '') || TEMPORARY.has(second?.word ?? '')) return true
+  return tokens.some(({ word }, at) => word === 'TEMP' && tokens[at + 1]?.word === '.')
+}

@@ -1,0 +1,455 @@
+import type { LostConnection } from '../execute/execute.js'
+import { planOf } from '../generate/sample.js'
+import { caseSeed } from '../generate/seed.js'
+import { hasNodeFault, outageIn } from '../judge/outage.js'
+import type { ClientGroup } from '../model/client.js'
+import { TargetLost } from '../model/errors.js'
+import type { CaseId, Plan } from '../model/plan.js'
+import { OUTAGE_ORACLE } from '../model/verdict.js'
+import type { Workload, WorkloadContext } from '../model/workload.js'
+import { EARLY_WORKLOAD, QUESTIONS } from '../report/case-tables.js'
+import type { EventBody, EventOf } from '../report/events.js'
+import type { Patience } from '../targets/until-back.js'
+import { KnownDifferences } from '../triage/accepted/known-differences.js'
+import { skippedAsKnown } from '../triage/accepted/known-events.js'
+import { Findings } from '../triage/findings.js'
+import { FindingsLog } from '../triage/findings-log.js'
+import type { Investigation } from '../triage/investigate/investigate.js'
+import type { OwnLosses } from '../triage/own-losses.js'
+import { type CaseInParts, inParts } from '../triage/rest-of-case.js'
+import { unanswered } from '../triage/unanswered.js'
+import { type CutShort, isCutShort } from '../trial/cut-short.js'
+import { PatientTarget } from '../trial/patient-target.js'
+import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
+import { untilReached } from '../trial/until-reached.js'
+import { Agenda, trackOf } from './agenda.js'
+import { type endsAsIn, withoutHiddenState } from './as-in-baseline.js'
+import type { CaseJudge } from './case-judge.js'
+import { CaseRemarks } from './case-remarks.js'
+import { type CaseRun, mustRunAlone, runAtOnce } from './cases-at-once.js'
+import { caseFinished } from './events/case-events.js'
+import { hashesOf } from './events/hashes.js'
+import { WaitRecorder } from './events/wait-recorder.js'
+import type { Learned } from './guidance/learned.js'
+import type { Refusals } from './refusals/refusals.js'
+import { type SupportedTrial, SupportedTrials } from './refusals/supported-trials.js'
+import { type Budget, caseKey, type ScheduledCase, type Shard } from './schedule.js'
+import { asSeenIn, type RunSoFar, SEEN_BEFORE } from './so-far.js'
+import { TimeShares } from './time-shares.js'
+
+export interface CampaignSettings extends Investigation {
+  readonly seed: bigint
+  readonly workloads: readonly Workload[]
+  readonly context: WorkloadContext
+  /** The names of the workloads whose broken expectations are reported: those that the user has written. */
+  readonly ownWorkloads?: ReadonlySet<string>
+  readonly budget: Budget
+  /** Milliseconds until statements are cancelled. If connecting was slow, this is less than the duration. */
+  readonly leftMs?: number
+  readonly shard?: Shard
+  /** What an earlier process of the same run has done. */
+  readonly before?: RunSoFar
+  /** Smoke checks: small fixed cases in which most server bugs show. */
+  readonly questions?: readonly Plan[]
+  /** Accepted differences, which are no findings. Without this, every difference is one. */
+  readonly known?: KnownDifferences
+  /** Where the baseline is an earlier run. */
+  readonly endsAsBefore?: ReturnType<typeof endsAsIn>
+  /** What the subject refuses, learned while cases run and left out of them. Without it, a refusal is a finding. */
+  readonly refusals?: Refusals
+  readonly learned?: Learned
+  /** Replaces the default policy, under which every mismatch is a finding. */
+  readonly createJudge?: (sides: Sides, options: CampaignSettings) => CaseJudge
+  /** Both sides, once for each case that runs at the same time. By default one case runs after the other. */
+  readonly lanes?: readonly Sides[]
+  readonly pause: (ms: number) => Promise<void>
+  readonly restart?: Patience['restart']
+  /** Milliseconds that the subject may be unreachable before it counts as lost; default: as for the reference. */
+  readonly awayMsMax?: number
+  /** Aborted some seconds after the time of the run, when neither side is asked anything more. */
+  readonly end?: AbortSignal
+  /** Goldeneye's own statements that the subject did not answer, including those from before the campaign. */
+  readonly own?: OwnLosses
+}
+
+export type CampaignEnd =
+  | { readonly kind: 'budget'; readonly reason: string }
+  | { readonly kind: 'interrupted' }
+  | { readonly kind: 'lost'; readonly target: string; readonly reason: string }
+
+/** The most parts in which a case is run. Each begins behind a difference that hides what comes after it. */
+const PARTS_MAX = 8
+
+/** The largest share of the run's time for the further parts of one case, or for one batch of cases, so that every workload gets its turn. */
+const TURN_SHARE = 0.05
+
+/** How long a question may take. Each is so small that the reference needs some milliseconds. */
+const QUESTION_MS_MAX = 10_000
+
+/** How many cases are taken together, for each lane. A lane that is done early can then go on with the next. */
+const TAKEN_PER_LANE = 4
+
+const TIME_IS_UP: CampaignEnd = { kind: 'budget', reason: 'the time is used up' }
+
+/** Runs one configured search. Its events go to `emit`, in order. It prints nothing and writes no files. */
+export async function runCampaign(
+  sides: Sides,
+  options: CampaignSettings,
+  emit: (event: EventBody) => void,
+): Promise<CampaignEnd> {
+  const gone = new AbortController()
+  const waitedFor = (
+    target: Sides['subject'],
+    { restart, awayMsMax }: Pick<CampaignSettings, 'restart' | 'awayMsMax'>,
+  ) => {
+    const onAway = ({ target: name, reason }: TargetLost) =>
+      emit({ type: 'incident', kind: 'other', target: name, detail: reason })
+    const signal = options.settings.signal ?? options.signal
+    const onGone = () => gone.abort()
+    return new PatientTarget(target, { ...options, signal, restart, awayMsMax, onAway, onGone })
+  }
+  const reference = waitedFor(sides.reference, {})
+  const subject = waitedFor(sides.subject, options)
+  const { signal } = options.settings
+  // An investigation stops when the run's time is over or a target is lost.
+  const stop = AbortSignal.any([options.signal, gone.signal, ...(signal ? [signal] : [])])
+  const campaign = new Campaign({ ...sides, reference, subject }, { ...options, stop }, emit)
+  return campaign.run()
+}
+
+/** A case with its plan, without the reads that can only show known differences. */
+type PlannedCase = Pick<ScheduledCase, 'id'> & ReturnType<KnownDifferences['withoutKnownReads']>
+
+/** Runs cases and judges them. What becomes of a difference is the business of `findings`; both get their share of the time. */
+class Campaign {
+  private readonly agenda: Agenda
+  /** Undefined if the run has no time limit. */
+  private readonly shares: TimeShares | undefined
+  /** The workloads that have finished a case. */
+  private readonly tried = new Set<string>()
+  private readonly log: FindingsLog
+  private readonly remarks: CaseRemarks
+  /** By `caseKey`: what an earlier process has seen in cases that were not run again yet. */
+  private readonly left: Map<string, readonly EventOf<'mismatch-seen'>[]>
+  private readonly startedMs: number
+  private readonly known: KnownDifferences
+  private readonly findings: Findings
+  private readonly caseJudge: CaseJudge | undefined
+  private readonly trials: SupportedTrials
+  private readonly questionTrials: SupportedTrials
+  private current: CaseId = { workload: '', seed: '', index: 0 }
+  /** The latest case that has made a node fail. */
+  private faulted: CaseId | undefined
+  private cut: CutShort | undefined
+
+  constructor(
+    private readonly sides: Sides & { readonly subject: PatientTarget },
+    private readonly options: CampaignSettings & { readonly stop: AbortSignal },
+    private readonly emit: (event: EventBody) => void,
+  ) {
+    const { own, oracles, refusals, grammar, stop, before, leftMs = Infinity } = options
+    const isTimed = options.budget.durationMs !== undefined
+    this.shares = isTimed ? new TimeShares(Math.min(this.durationMs, leftMs)) : undefined
+    this.left = new Map(before?.left)
+    this.agenda = new Agenda({ ...options, finished: before?.finished }, this.shares)
+    this.startedMs = options.nowMs()
+    this.known = options.known ?? new KnownDifferences([])
+    const log = new FindingsLog(sides, emit, { openedBefore: before?.opened })
+    this.log = log
+    this.remarks = new CaseRemarks(sides, options, emit)
+    const settings = { ...options.settings, onCut: (cut: LostConnection) => log.cut(cut) }
+    const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
+    this.findings = new Findings(sides, found, log)
+    const waits = new WaitRecorder(emit, sides.subject.facts.name)
+    const onClients = (group: ClientGroup) => {
+      waits.record(this.current, group)
+      if (hasNodeFault(group.events)) this.faulted = this.current
+      // The case of a frozen server may not end before the run does.
+      const oracle = oracles.find(({ name }) => name === OUTAGE_ORACLE)
+      const mismatch = outageIn(group.events, sides.subject.facts.nodes.length)
+      if (oracle && mismatch) log.seen({ oracle, mismatch }, '', this.current)
+    }
+    const trialsWithin = (timeoutMs: number) =>
+      new SupportedTrials({
+        ...{ sides, oracles, refusals, grammar },
+        settings: { ...this.findings.settings, onClients, timeoutMs },
+        untilReached: (act) => untilReached(sides, stop, act),
+      })
+    this.trials = trialsWithin(settings.timeoutMs)
+    this.questionTrials = trialsWithin(Math.min(settings.timeoutMs, QUESTION_MS_MAX))
+    this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
+    if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
+  }
+
+  async run(): Promise<CampaignEnd> {
+    let end: CampaignEnd | undefined
+    try {
+      end = await this.work()
+    } catch (error) {
+      if (!isCutShort(error)) throw error
+      this.cut = error
+      end = this.endOf(error)
+    } finally {
+      await this.caseJudge?.finish()
+      await this.findings.end(this.cut, this.options.budget.maxFindings)
+    }
+    if (end === TIME_IS_UP) this.reportSkippedChecks()
+    const frozen = end === TIME_IS_UP && this.frozen
+    if (frozen) return this.endOf(frozen)
+    return end ?? { kind: 'budget', reason: 'every case was run' }
+  }
+
+  /** A subject that freezes late reaches no time limit before the run ends. It does not answer the cleanup either. */
+  private get frozen(): TargetLost | undefined {
+    const isMeant = this.faulted === this.current
+    return this.options.end?.aborted && !isMeant ? this.sides.subject.frozen : undefined
+  }
+
+  private async work(): Promise<CampaignEnd | undefined> {
+    for (const [index, lost] of (this.options.own?.early ?? []).entries())
+      await this.runEarly(index, lost)
+    for (;;) {
+      if (this.findings.waitingCount === 0 && this.left.size === 0) this.log.settled()
+      const end = this.reasonToStop()
+      if (end) return this.afterTime(end)
+      if (this.isTriageDue) await this.triage()
+      // Once every case has run, triage gets the rest of the time.
+      else if (!(await this.test()) && !(await this.findings.next())) return undefined
+    }
+  }
+
+  /** Runs the next cases; returns false if none is left. */
+  private async test(): Promise<boolean> {
+    const { nowMs } = this.options
+    const startedMs = nowMs()
+    const next = this.agenda.take()
+    if (!next) return false
+    const { id } = next
+    if ('plan' in next)
+      await this.runCase({ id, ...this.known.withoutKnownReads(next.plan) }, this.questionTrials)
+    else await this.runCases([this.plan(next), ...this.takeAlong(id.workload)])
+    this.shares?.charge(trackOf(id.workload), nowMs() - startedMs)
+    return true
+  }
+
+  private get isTriageDue(): boolean {
+    const { findings, options, shares, agenda } = this
+    if (findings.waitingCount === 0) return false
+    // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
+    const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
+    if (options.budget.maxFindings !== undefined && isReady) return true
+    if (!shares) return agenda.smokeChecks.length === 0
+    return (
+      !agenda.isOpening && shares.isTriageDue(options.nowMs() - this.startedMs, findings.triagedMs)
+    )
+  }
+
+  private async triage(): Promise<void> {
+    const { findings, shares, options } = this
+    // On a slow server, one finished reduction is worth more than several abandoned ones.
+    const shareCount = Math.min(findings.waitingCount, findings.count + 2)
+    // With --max-findings, triage is the goal of the run and has no share to keep to.
+    const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
+    await findings.next(
+      isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined,
+    )
+  }
+
+  /** Until a run has a finding, its verdict depends on triage, which may show that a mismatch is known. That gets the grace period. */
+  private async afterTime(end: CampaignEnd): Promise<CampaignEnd> {
+    const { findings, options } = this
+    const isUndecided = () => findings.count === 0 && findings.waitingCount > 0
+    while (end === TIME_IS_UP && isUndecided() && !options.stop.aborted) await findings.next()
+    return end
+  }
+
+  private reportSkippedChecks(): void {
+    const { smokeChecks, smokeCheckCount } = this.agenda
+    const index = smokeChecks[0]?.id.index
+    if (index === undefined) return
+    const because = `${smokeChecks.length} of ${smokeCheckCount} smoke checks did not fit into --duration`
+    this.emit({ type: 'case-not-run', workload: QUESTIONS, index, because, isLeftOut: true })
+  }
+
+  /** Takes cases for the other workers. A workload's first case shows what an unknown server rejects, so it runs alone. */
+  private takeAlong(workload: string): PlannedCase[] {
+    const { lanes = [], refusals } = this.options
+    if (this.caseJudge) return []
+    if (lanes.length < 2 || (refusals !== undefined && !this.tried.has(workload))) return []
+    const most = lanes.length * TAKEN_PER_LANE - 1
+    return this.agenda.takeAlong(workload, most).map((one) => this.plan(one))
+  }
+
+  private plan({ workload, id }: ScheduledCase): PlannedCase {
+    const seed = caseSeed(this.options.seed, workload.name, id.index)
+    return { id, ...this.known.withoutKnownReads(planOf(workload, this.options.context, seed)) }
+  }
+
+  /** Runs these cases and reports them in their order, until there is a reason to stop. */
+  private async runCases(cases: PlannedCase[]): Promise<void> {
+    const ran = new Map<PlannedCase, CaseRun>()
+    if (cases.length > 1) await this.runTogether(cases, ran)
+    for (let next = cases[0]; next && (ran.has(next) || !this.reasonToStop()); next = cases[0]) {
+      await this.runCase(next, this.trials, ran.get(next))
+      cases.shift()
+    }
+  }
+
+  private async runTogether(cases: PlannedCase[], ran: Map<PlannedCase, CaseRun>): Promise<void> {
+    const { lanes = [], stop, nowMs, oracles, refusals, grammar } = this.options
+    const settings = { ...this.options.settings, onStep: this.findings.settings.onStep }
+    const workload = cases[0]?.id.workload ?? ''
+    const turnEndMs = nowMs() + TURN_SHARE * this.durationMs
+    let isDifferent = false
+    await runAtOnce([...cases], {
+      ...{ lanes, oracles, refusals, grammar, settings, nowMs },
+      signal: stop,
+      more: () => {
+        if (isDifferent || nowMs() > turnEndMs || this.reasonToStop()) return []
+        const next = this.takeAlong(workload)
+        cases.push(...next)
+        return next
+      },
+      onRunning: (running) => {
+        const names = running.map(({ id }) => `${id.workload} #${id.index}`)
+        this.options.tell?.(`${names.join(', ')}: running`)
+      },
+      onDone: (planned, run) => {
+        ran.set(planned, run)
+        isDifferent ||= hasDifference(run)
+        this.reportAgreed(cases, ran)
+      },
+      onLost: ({ id }, lost) => {
+        isDifferent = true
+        this.findings.lost(lost, id)
+      },
+    })
+  }
+
+  /** Reports the first cases of the list as long as they agree, while others still run. */
+  private reportAgreed(cases: PlannedCase[], ran: ReadonlyMap<PlannedCase, CaseRun>): void {
+    for (let next = cases[0]; next; next = cases[0]) {
+      const run = ran.get(next)
+      if (!run || hasDifference(run)) return
+      cases.shift()
+      this.report(next, run, { trial: run.part.trial, parts: [run.part], done: [] })
+    }
+  }
+
+  private async runCase(
+    planned: PlannedCase,
+    trials: SupportedTrials,
+    ran?: CaseRun,
+  ): Promise<void> {
+    const { id, plan } = planned
+    this.current = id
+    this.findings.begin(id)
+    this.options.tell?.(`${id.workload} #${id.index}: running`)
+    if (this.caseJudge) {
+      const { evidence } = await this.caseJudge.run(id, plan)
+      return this.options.learned?.see(id.workload, evidence)
+    }
+    const startedMs = this.options.nowMs()
+    const part = ran?.part ?? (await trials.run(plan))
+    const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
+    this.report(planned, run, await this.judge(planned, part))
+  }
+
+  /** Puts the differences of a case into the queue, also those that are hidden behind others. */
+  private async judge({ id, plan }: PlannedCase, first: SupportedTrial): Promise<JudgedCase> {
+    const { profile } = this.sides
+    const isAsBefore = this.options.endsAsBefore?.(
+      hashesOf(first.trial.evidence, { plan, profile }),
+    )
+    const consider = async ({ trial, hung }: SupportedTrial) => {
+      for (const one of hung) await this.findings.consider(one, id)
+      return this.findings.consider(isAsBefore ? withoutHiddenState(trial) : trial, id)
+    }
+    const parts = [first]
+    const seen = await consider(first)
+    const startedMs = this.options.nowMs()
+    const mayGoOn = () =>
+      parts.length < PARTS_MAX &&
+      this.options.nowMs() - startedMs <= TURN_SHARE * this.durationMs &&
+      !this.reasonToStop()
+    const whole = await inParts(seen, async (rest) => {
+      if (!mayGoOn()) return undefined
+      const part = await this.trials.run(rest)
+      parts.push(part)
+      return consider(part)
+    })
+    return { ...whole, parts }
+  }
+
+  private report(planned: PlannedCase, { elapsedMs, part }: CaseRun, judged: JudgedCase): void {
+    const { trial, parts, done } = judged
+    this.tried.add(planned.id.workload)
+    this.recall(planned.id, trial)
+    this.options.learned?.see(planned.id.workload, part.trial.evidence)
+    const newFeatures = this.remarks.tell(planned.id, part)
+    const skipped = [...skippedAsKnown(planned.notSent), ...parts.flatMap(({ refused }) => refused)]
+    const simplified = parts.flatMap((one) => one.simplified)
+    const alone = mustRunAlone(planned.plan)
+    const hashed = { plan: planned.plan, profile: this.sides.profile }
+    const more = { elapsedMs, alone, newFeatures, skipped, simplified, done, hashed }
+    this.emit(caseFinished(planned.id, trial, more))
+  }
+
+  /** A wrong answer that an earlier process has seen counts, even if its case agrees now. */
+  private recall(id: CaseId, trial: Trial): void {
+    const left = this.left.get(caseKey(id)) ?? []
+    this.left.delete(caseKey(id))
+    if (mismatchOf(trial)) return
+    for (const again of left.flatMap((seen) => asSeenIn(trial, seen, this.options.oracles) ?? []))
+      this.findings.reportAsSeen(again, id, SEEN_BEFORE)
+  }
+
+  /** A statement that ended the subject before the first case is a case of its own. */
+  private async runEarly(index: number, lost: LostConnection): Promise<void> {
+    const id = { workload: EARLY_WORKLOAD, seed: this.options.seed.toString(), index }
+    this.findings.begin(id)
+    this.findings.lost(lost)
+    const startedMs = this.options.nowMs()
+    const { facts } = this.sides.subject
+    const plan = { ...lost.plan, steps: [] }
+    const nothing = { target: facts, records: [], state: [] }
+    const evidence = { plan, reference: nothing, subject: nothing }
+    const verdict = unanswered.judge(evidence, this.sides.profile)
+    const trial = { evidence, verdicts: [{ oracle: unanswered, verdict }] }
+    await this.findings.consider(trial, id)
+    const elapsedMs = this.options.nowMs() - startedMs
+    this.emit(caseFinished(id, trial, { elapsedMs, newFeatures: [] }))
+  }
+
+  private get durationMs(): number {
+    return this.options.budget.durationMs ?? Number.POSITIVE_INFINITY
+  }
+
+  private endOf(error: CutShort): CampaignEnd {
+    if (this.options.signal.aborted) return { kind: 'interrupted' }
+    return error instanceof TargetLost
+      ? { kind: 'lost', target: error.target, reason: error.reason }
+      : TIME_IS_UP
+  }
+
+  private reasonToStop(): CampaignEnd | undefined {
+    const { budget, signal, nowMs } = this.options
+    if (signal.aborted) return { kind: 'interrupted' }
+    if (budget.durationMs !== undefined && nowMs() - this.startedMs >= budget.durationMs) {
+      return TIME_IS_UP
+    }
+    const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
+    if (budget.maxFindings !== undefined && count >= budget.maxFindings) {
+      return { kind: 'budget', reason: `${count} findings are enough` }
+    }
+    return undefined
+  }
+}
+
+interface JudgedCase extends CaseInParts {
+  readonly parts: readonly SupportedTrial[]
+}
+
+function hasDifference({ part: { trial, hung } }: CaseRun): boolean {
+  return hung.length > 0 || mismatchOf(trial) !== undefined
+}

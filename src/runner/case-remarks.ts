@@ -1,0 +1,73 @@
+import type { CaseId } from '../model/plan.js'
+import type { Oracle } from '../model/verdict.js'
+import type { EventBody } from '../report/events.js'
+import { skeleton } from '../sql/skeleton.js'
+import { stepText } from '../triage/steps-shown.js'
+import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
+import { canaryCaught } from './canary.js'
+import { lossIncidents } from './events/indeterminate-events.js'
+import { internalErrorsOf, shortText } from './internal-errors.js'
+import type { SupportedTrial } from './refusals/supported-trials.js'
+import { brokenExpectation } from './vacuous-agreement.js'
+
+interface RemarkSettings {
+  readonly oracles: readonly Oracle[]
+  readonly ownWorkloads?: ReadonlySet<string>
+}
+
+/** Reports what a run sees in its cases beside the verdicts, most of it only once. */
+export class CaseRemarks {
+  private readonly features = new Set<string>()
+  private readonly internal = new Set<string>()
+  /** The forms of the statements that were reported as mistakes of a workload. */
+  private readonly mistakes = new Set<string>()
+  private canarySent = false
+
+  constructor(
+    private readonly sides: Sides,
+    private readonly options: RemarkSettings,
+    private readonly emit: (event: EventBody) => void,
+  ) {}
+
+  /** Returns the features that no earlier case had. */
+  tell(id: CaseId, { trial, refused }: SupportedTrial): readonly string[] {
+    const newFeatures = trial.evidence.plan.features.filter((one) => !this.features.has(one))
+    for (const feature of newFeatures) this.features.add(feature)
+    this.tellLosses(id, trial)
+    if (refused.length === 0) this.tellMistake(id, trial)
+    this.sendCanary(id, trial)
+    return newFeatures
+  }
+
+  private tellLosses(id: CaseId, trial: Trial): void {
+    const where = `${id.workload} #${id.index}`
+    for (const incident of lossIncidents(trial, this.sides, where)) this.emit(incident)
+    for (const { key, detail } of internalErrorsOf(trial.evidence)) {
+      if (this.internal.has(key)) continue
+      this.internal.add(key)
+      const target = this.sides.reference.facts.name
+      this.emit({ type: 'incident', kind: 'other', target, detail: `${where}: ${detail}` })
+    }
+  }
+
+  /** Reports a statement of the user's workload that must succeed and that both sides refuse, once for each form. */
+  private tellMistake({ workload, index }: CaseId, trial: Trial): void {
+    const broken = this.options.ownWorkloads?.has(workload) ? brokenExpectation(trial) : undefined
+    const step = trial.evidence.plan.steps[broken?.stepIndex ?? -1]
+    if (!broken || step?.kind !== 'statement') return
+    const key = skeleton(step.statement.sql)
+    if (this.mistakes.has(key)) return
+    this.mistakes.add(key)
+    const because = `${broken.because}; it was sent ${shortText(stepText(step))}`
+    this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: false })
+  }
+
+  /** Sends one canary in each run: in the first case that agrees and has a row that can be removed. */
+  private sendCanary(id: CaseId, trial: Trial): void {
+    if (this.canarySent || mismatchOf(trial)) return
+    const caught = canaryCaught(trial.evidence, this.options.oracles, this.sides.profile)
+    if (caught === undefined) return
+    this.canarySent = true
+    this.emit({ type: 'canary', workload: id.workload, index: id.index, caught })
+  }
+}

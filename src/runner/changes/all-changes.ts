@@ -1,0 +1,266 @@
+import { compareOutcomes } from '../../judge/compare-outcomes.js'
+import { comparisonAt } from '../../judge/unrepeated.js'
+import type { Evidence } from '../../model/history.js'
+import type { KnownMatch } from '../../model/known.js'
+import type { Outcome, Rows } from '../../model/outcome.js'
+import type { Plan, Step } from '../../model/plan.js'
+import type { Profile } from '../../model/profile.js'
+import { type Statement, statement } from '../../model/statement.js'
+import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js'
+import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
+import { significantTokens } from '../../sql/lexer.js'
+import { causeText } from '../../triage/accepted/cause-match.js'
+import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import type { KnownOccurrence } from '../../triage/accepted/known-events.js'
+import { changeText } from '../../triage/identity/change-text.js'
+import { differenceKeyOf } from '../../triage/identity/difference-key.js'
+import { hasConsequences } from '../../triage/masks/mask-difference.js'
+import { execute, type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
+import { parseDuckType } from '../../types/duck-type.js'
+import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
+
+/** A statement that changes with another version, and how. Statements with the same `what` have the same cause. */
+export interface ChangedStep {
+  readonly stepIndex: number
+  readonly what: string
+}
+
+export interface ChangesSearch extends LookBehind {
+  readonly known: KnownDifferences
+  /** The causes of the findings, for what a statement alone does not tell: the operator or function that has other values. */
+  readonly causes?: readonly KnownMatch[]
+}
+
+/** All statements of a case that change, those behind other changes included. Throws TargetLost and Interrupted. */
+export async function allChanges(plan: Plan, search: ChangesSearch) {
+  const changes = new Map<number, string>()
+  const first = await runAgain(plan, search)
+  await lookBehind(first, search, ({ trial, indexOf }) => {
+    const found = stepMismatches(trial)
+    for (const { oracle, mismatch } of found) {
+      const index = indexOf(mismatch.stepIndex ?? -1)
+      if (index === undefined || changes.has(index)) continue
+      const sighting = keyOf(oracle, mismatch, { trial, search })
+      const known = search.known.find(sighting)
+      const what = causeText(sighting, known ? [known.known.match] : search.causes)
+      changes.set(index, known ? `accepted: ${what}` : what)
+    }
+    return found.map(({ mismatch }) => mismatch)
+  })
+  const changed = [...changes].map(([stepIndex, what]) => ({ stepIndex, what }))
+  const differing = differingSteps(first.evidence, search.sides.profile)
+  // They differ only because of what has changed before them.
+  return { changed, following: differing.filter((index) => !changes.has(index)) }
+}
+
+export interface BehindAccepted {
+  readonly plan: Plan
+  readonly seen: readonly KnownOccurrence[]
+}
+
+/** The case without the accepted differences from which others may follow. Throws TargetLost and Interrupted. */
+export async function behindAccepted(first: Trial, search: ChangesSearch): Promise<BehindAccepted> {
+  const seen = new Map<string, KnownOccurrence>()
+  const last = await lookBehind(first, search, ({ trial }) =>
+    stepMismatches(trial).flatMap(({ oracle, mismatch }) => {
+      if (!hasConsequences(mismatch, trial.evidence, search.sides.profile)) return []
+      const sighting = keyOf(oracle, mismatch, { trial, search })
+      const known = search.known.find(sighting)
+      if (!known) return []
+      const { kind } = sighting
+      const shows = `${kind}: ${sighting.shows}`
+      seen.set(`${known.name} ${shows}`, { known, oracle, kind, shows, isReduced: false })
+      return [mismatch]
+    }),
+  )
+  return { plan: last.evidence.plan, seen: [...seen.values()] }
+}
+
+interface StepMismatch {
+  readonly oracle: string
+  readonly mismatch: Mismatch
+}
+
+/** The mismatches of statements. Those of the end state belong to no line. */
+function stepMismatches({ evidence, verdicts }: Trial): readonly StepMismatch[] {
+  const judged = verdicts.flatMap(({ oracle, verdict }) =>
+    mismatchesIn(verdict)
+      .filter(({ stepIndex }) => stepIndex !== undefined)
+      .map((mismatch) => ({ oracle: oracle.name, mismatch })),
+  )
+  return [...judged, ...alike(judged, evidence)]
+}
+
+/** Further errors with the message of a mismatch, so that a change in every line takes no run for each. */
+function alike(judged: readonly StepMismatch[], evidence: Evidence): readonly StepMismatch[] {
+  const seen = new Set(judged.map(({ mismatch }) => mismatch.stepIndex))
+  const byText = new Map(
+    judged
+      .filter(({ mismatch: { stepIndex } }) => newErrorAt(evidence, stepIndex ?? -1))
+      .map((one) => [changeText(one.mismatch, evidence), one]),
+  )
+  if (byText.size === 0) return []
+  return [...evidence.plan.steps.keys()].flatMap((stepIndex) => {
+    const mismatch = seen.has(stepIndex) ? undefined : newErrorAt(evidence, stepIndex)
+    const one = mismatch && byText.get(changeText({ mismatch, stepIndex }, evidence))
+    return one ? [{ ...one, mismatch: { ...one.mismatch, stepIndex } }] : []
+  })
+}
+
+/** How a step differs where the subject alone fails, or where its error alone aborts the transaction. */
+function newErrorAt({ reference, subject }: Evidence, stepIndex: number) {
+  const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
+  if (right?.outcomes.at(-1)?.kind !== 'error') return undefined
+  if (left?.outcomes.at(-1)?.kind !== 'error') return 'outcome'
+  return left.status === 'T' && right.status === 'E' ? 'status' : undefined
+}
+
+function keyOf(
+  oracle: string,
+  mismatch: Mismatch,
+  on: { readonly trial: Trial; readonly search: ChangesSearch },
+) {
+  const { types } = on.search.sides.profile
+  return differenceKeyOf(oracle, mismatch, { evidence: on.trial.evidence, types })
+}
+
+/** The steps with different answers, those included that may differ only because of an earlier one. */
+export function differingSteps(evidence: Evidence, profile: Profile): readonly number[] {
+  const { plan, reference, subject } = evidence
+  return [...plan.steps.keys()].filter((stepIndex) => {
+    const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
+    const answers = Math.max(left?.outcomes.length ?? 0, right?.outcomes.length ?? 0)
+    return Array.from({ length: answers }).some((_, answer) => {
+      const comparison = comparisonAt(evidence, { stepIndex, answer, answers }, profile)
+      const rules = { comparison, profile }
+      const compared = compareOutcomes(left?.outcomes[answer], right?.outcomes[answer], rules)
+      return compared.kind === 'different'
+    })
+  })
+}
+
+export interface LookBehind {
+  readonly sides: Sides
+  readonly oracles: readonly Oracle[]
+  readonly settings: TrialSettings
+  readonly isOver: () => boolean
+}
+
+/** A step of the case, or what was put in its place: then `index` is undefined. */
+interface Item {
+  readonly step: Step
+  readonly index: number | undefined
+}
+
+/** More runs than this would say little about a file that changes everywhere. */
+const RUNS_MAX = 60
+
+/** One run of a case. `indexOf` gives the place of a step in the whole case, where the step belongs to it. */
+export interface RunBehind {
+  readonly trial: Trial
+  readonly indexOf: (stepIndex: number) => number | undefined
+}
+
+/**
+ * Runs a case again behind its differences until `see` chooses none, and gives the last run. Each chosen step is left out, or
+ * replaced by a literal with what it writes in the reference, so that the next ones find the same state on both sides.
+ */
+export async function lookBehind(
+  first: Trial,
+  how: LookBehind,
+  see: (run: RunBehind) => readonly Mismatch[],
+): Promise<Trial> {
+  const { plan } = first.evidence
+  let items: readonly Item[] = plan.steps.map((step, index) => ({ step, index }))
+  let trial = first
+  for (let run = 1; ; run += 1) {
+    const own = items
+    const chosen = see({ trial, indexOf: (stepIndex) => own[stepIndex]?.index })
+    if (chosen.length === 0 || run === RUNS_MAX || how.isOver()) return trial
+    const differing = new Set(chosen.map(({ stepIndex }) => stepIndex ?? -1))
+    items = await withSameState(items, { differing, trial }, how)
+    trial = await runAgain({ ...plan, steps: items.map(({ step }) => step) }, how)
+  }
+}
+
+export function runAgain(plan: Plan, { sides, oracles, settings }: LookBehind): Promise<Trial> {
+  return tryPlan(plan, sides, oracles, { ...settings, repeatsReference: true })
+}
+
+async function withSameState(
+  items: readonly Item[],
+  { differing, trial }: { readonly differing: ReadonlySet<number>; readonly trial: Trial },
+  how: LookBehind,
+): Promise<readonly Item[]> {
+  // Only what the user's own statement writes is written again: a literal that differs itself is given up.
+  const isWrite = (at: number) =>
+    differing.has(at) && items[at]?.index !== undefined && succeeds(trial.evidence, at)
+  const written = items.map(({ step }, at) => (isWrite(at) ? writtenBy(step) : undefined))
+  const asked = items.flatMap(({ step }, at) => {
+    const object = written[at]
+    return object ? [step, saying(step, object.query)] : [step]
+  })
+  const isAnyWritten = asked.length > items.length
+  const { plan } = trial.evidence
+  const records = isAnyWritten ? await onReference({ ...plan, steps: asked }, how) : []
+  let place = -1
+  return items.flatMap((item, at) => {
+    const object = written[at]
+    place += object ? 2 : 1
+    if (!differing.has(at)) return [item]
+    const content = records[place]?.outcomes.at(-1)
+    if (!object || !isContent(content)) return []
+    return [{ step: saying(item.step, object.write(content)), index: undefined }]
+  })
+}
+
+function succeeds({ reference }: Evidence, at: number): boolean {
+  return reference.records[at]?.outcomes.every(({ kind }) => kind !== 'error') === true
+}
+
+async function onReference(plan: Plan, { sides, settings }: LookBehind) {
+  const { reference, profile } = sides
+  return (await execute(plan, reference, { settings, oracles: [], profile })).records
+}
+
+const ROWS_KEPT_MAX = 100
+
+const NAME = String.raw`(?:"(?:[^"]|"")*"|[\w$]+)(?: \. (?:"(?:[^"]|"")*"|[\w$]+))*`
+const CREATES = 'CREATE(?: OR REPLACE)?(?: TEMP(?:ORARY)?)? (?:TABLE|VIEW)(?: IF NOT EXISTS)?'
+const CHANGES = String.raw`INSERT(?: OR \w+)? INTO|UPDATE|DELETE FROM|MERGE INTO|TRUNCATE(?: TABLE)?|COPY`
+const WRITES = new RegExp(`^(?<verb>${CREATES}|${CHANGES}) (?<name>${NAME})(?: |$)`, 'i')
+
+/** What a step writes; undefined where it writes no table or view, or where that is not clear. */
+export function writtenBy(step: Step) {
+  if (step.kind !== 'statement') return undefined
+  const words = significantTokens(step.statement.sql).map(({ text }) => text)
+  const { verb = '', name } = WRITES.exec(words.join(' '))?.groups ?? {}
+  if (name === undefined) return undefined
+  const create = /^CREATE/i.test(verb) ? verb : 'CREATE OR REPLACE TABLE'
+  return {
+    query: `SELECT * FROM ${name} LIMIT ${ROWS_KEPT_MAX}`,
+    write: (content: Rows) => `${create} ${name} AS ${literalQuery(content)}`,
+  }
+}
+
+/** The step with another text in place of its own, sent in the plainest way. */
+export function saying(step: Step, sql: string): Step {
+  return { kind: 'statement', session: step.session, statement: statement(sql) satisfies Statement }
+}
+
+export function isContent(outcome: Outcome | undefined): outcome is Rows {
+  return outcome?.kind === 'rows' && outcome.columns.every(({ type }) => type.kind === 'duckdb')
+}
+
+function literalQuery({ columns, rows }: Rows): string {
+  const types = columns.map(({ type }) => (type.kind === 'duckdb' ? type.name : 'VARCHAR'))
+  const literal = (cell: string | null, at: number) => {
+    const type = types[at] ?? 'VARCHAR'
+    const text = duckdbTextOf(cell, parseDuckType(type))
+    return `${text === null ? 'NULL' : quoteString(text)}::${type}`
+  }
+  const names = columns.map(({ name }) => quoteIdentifier(name)).join(', ')
+  const all = rows.length > 0 ? rows : [columns.map(() => null)]
+  const values = all.map((row) => `(${row.map(literal).join(', ')})`).join(', ')
+  return `SELECT * FROM (VALUES ${values}) AS content(${names})${rows.length > 0 ? '' : ' LIMIT 0'}`
+}

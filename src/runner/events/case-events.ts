@@ -1,0 +1,147 @@
+import type { ErrorClass } from '../../model/error-class.js'
+import type { Evidence } from '../../model/history.js'
+import { isSuccess } from '../../model/outcome.js'
+import { type CaseId, statementAt } from '../../model/plan.js'
+import { addUp } from '../../report/case-tables.js'
+import type { CountedReason, EventBody } from '../../report/events.js'
+import { isAbsent } from '../../targets/absent.js'
+import type { CaseInParts } from '../../triage/rest-of-case.js'
+import type { Trial } from '../../trial/trial.js'
+import { clientCounts } from './client-counts.js'
+import { clientLoad } from './client-load.js'
+import { lostWrites } from './client-writes.js'
+import { type Hashed, hashesOf } from './hashes.js'
+
+export type CaseStatementCounts = Readonly<ReturnType<typeof countStatements>>
+
+/** Without a reference, it counts by the subject's answers alone. */
+export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>) {
+  const { reference, subject: other } = evidence
+  let [statements, executedOnBoth, failedOnBoth] = [0, 0, 0]
+  const first = isAbsent(reference.target) ? other : reference
+  for (const record of first.records) {
+    if (steps && !steps.has(record.stepIndex)) continue
+    const subject = other.records[record.stepIndex]
+    for (const [index, outcome] of record.outcomes.entries()) {
+      const answer = subject?.outcomes[index]
+      statements += 1
+      if (isSuccess(outcome) && isSuccess(answer)) executedOnBoth += 1
+      if (outcome.kind === 'error' && answer?.kind === 'error') failedOnBoth += 1
+    }
+  }
+  return { statements, executedOnBoth, failedOnBoth, failures: failuresOf(evidence, steps) }
+}
+
+export function countParts({ trial, done }: CaseInParts): CaseStatementCounts {
+  return sumOf([countStatements(trial.evidence), ...done.map((one) => countStatements(...one))])
+}
+
+export function sumOf(all: readonly CaseStatementCounts[]): CaseStatementCounts {
+  return all.reduce((sum, one) => ({
+    statements: sum.statements + one.statements,
+    executedOnBoth: sum.executedOnBoth + one.executedOnBoth,
+    failedOnBoth: sum.failedOnBoth + one.failedOnBoth,
+    failures: addUp([...sum.failures, ...one.failures]),
+  }))
+}
+
+/** Statements that goldeneye did not send, because they could change more than the case. */
+export function keptBack({ subject }: Evidence): readonly CountedReason[] {
+  return subject.records
+    .flatMap(({ outcomes }) => outcomes)
+    .flatMap((outcome) =>
+      outcome.kind === 'error' && outcome.errorClass === 'not-sent'
+        ? [{ what: 'statement', because: outcome.message, count: 1 }]
+        : [],
+    )
+}
+
+export function caseFinished(
+  id: CaseId,
+  trial: Trial,
+  more: {
+    readonly elapsedMs: number
+    readonly newFeatures: readonly string[]
+    readonly alone?: boolean
+    readonly because?: string
+    /** The kind of mismatch that the case once showed and that is fixed now. */
+    readonly mended?: string
+    /** Whether statements of the case may have been kept because they fail. */
+    readonly mayFail?: boolean
+    readonly skipped?: readonly CountedReason[]
+    readonly simplified?: readonly CountedReason[]
+    readonly done?: CaseInParts['done']
+    readonly hashed?: Hashed
+  },
+): Extract<EventBody, { type: 'case-finished' }> {
+  const ignored = trial.verdicts.flatMap(({ verdict }) => verdict.ignored)
+  const { concurrent } = trial.evidence
+  const { failures, ...counts } = countParts({ trial, done: more.done ?? [] })
+  return {
+    type: 'case-finished',
+    workload: id.workload,
+    index: id.index,
+    verdicts: trial.verdicts.map(({ oracle, verdict }) => {
+      if (verdict.kind === 'inconclusive')
+        return { oracle: oracle.name, verdict: 'inconclusive', because: verdict.because }
+      if (verdict.kind === 'mismatch' && more.because !== undefined)
+        return { oracle: oracle.name, verdict: 'inconclusive', because: more.because }
+      return { oracle: oracle.name, verdict: verdict.kind }
+    }),
+    notJudgedBy: (trial.notJudgedBy ?? []).map(({ name }) => name),
+    ...counts,
+    ...(failures.length > 0 && !more.mayFail && { failures: [...failures] }),
+    elapsedMs: more.elapsedMs,
+    ...(more.alone && { alone: true }),
+    newFeatures: [...more.newFeatures],
+    ignored: ignored.map((entry) => ({ ...entry, count: 1 })),
+    skipped: [...(more.skipped ?? []), ...keptBack(trial.evidence)],
+    ...(more.simplified?.length && { simplified: [...more.simplified] }),
+    ...(concurrent && {
+      clients: [...clientCounts(concurrent)],
+      load: clientLoad(concurrent),
+      lostWrites: lostWrites(concurrent.clients),
+    }),
+    ...(more.mended !== undefined && { mended: more.mended }),
+    ...((trial.runs ?? 1) > 1 && { runs: trial.runs }),
+    ...(more.hashed && { hashes: hashesOf(trial.evidence, more.hashed) }),
+  }
+}
+
+/** A statement with such an error was never executed. Others, such as a violated constraint, show what a side does with data. */
+const NEVER_EXECUTED: ReadonlySet<ErrorClass> = new Set([
+  'parser',
+  'binder',
+  'catalog',
+  'transaction',
+  'permission',
+  'not-sent',
+])
+
+/** The errors, without names and numbers, of statements that neither side executed although the case expects it. */
+export function failuresOf(
+  { plan, reference, subject }: Evidence,
+  steps?: ReadonlySet<number>,
+): readonly CountedReason[] {
+  if (isAbsent(reference.target)) return []
+  const counts = new Map<string, number>()
+  for (const { stepIndex, outcomes } of reference.records) {
+    const isMeant = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
+    if (isMeant || steps?.has(stepIndex) === false) continue
+    for (const [index, outcome] of outcomes.entries()) {
+      if (outcome.kind !== 'error' || !NEVER_EXECUTED.has(outcome.errorClass)) continue
+      if (subject.records[stepIndex]?.outcomes[index]?.kind !== 'error') continue
+      const because = withoutNames(outcome.message)
+      counts.set(because, (counts.get(because) ?? 0) + 1)
+    }
+  }
+  return [...counts].map(([because, count]) => ({ what: 'statement', because, count }))
+}
+
+function withoutNames(message: string): string {
+  const [line = ''] = message.trimStart().split('\n', 1)
+  return line
+    .replaceAll(/"[^"]*"|'[^']*'/g, '...')
+    .replaceAll(/(?<=\bwith name )[^\s!]+/g, '...')
+    .replaceAll(/\d[\d.,]*/g, 'n')
+}

@@ -1,0 +1,200 @@
+import { createHmac } from 'node:crypto'
+import { parseCase, printCase } from '../../cases/case-file.js'
+import { anonymiseCase } from '../../corpus/anonymise/case.js'
+import { type NumberReplacer, swapBy } from '../../corpus/anonymise/swap.js'
+import { rowCountText } from '../../judge/describe.js'
+import type { Case } from '../../model/case.js'
+import type { Evidence } from '../../model/history.js'
+import type { Column, Outcome, Row, Rows } from '../../model/outcome.js'
+import type { EventBody } from '../../report/events.js'
+import { stepText } from '../../triage/steps-shown.js'
+import { parseDuckType } from '../../types/duck-type.js'
+import { columnReader } from '../../values/postgres/column-reader.js'
+
+type EventOfType<T extends EventBody['type']> = Extract<EventBody, { readonly type: T }>
+type ReportedMismatch = EventOfType<'finding-opened'>['mismatch']
+
+const DIGEST_LENGTH = 16
+
+const WITHHELD = 'withheld'
+
+/**
+ * Removes every value from a run's events before they are written. All digests of a run use one key that is not stored: they can
+ * be compared inside of a report, but nobody can find a value by trying.
+ */
+export class Redactor {
+  private readonly swap: NumberReplacer
+
+  constructor(private readonly key: Uint8Array) {
+    this.swap = swapBy(key)
+  }
+
+  event(event: EventBody): EventBody {
+    switch (event.type) {
+      case 'mismatch-seen':
+        return { ...event, mismatch: this.mismatch(event.mismatch), statement: undefined }
+      case 'finding-opened':
+        return { ...event, mismatch: this.mismatch(event.mismatch) }
+      case 'finding-reduced':
+        return { ...event, mattered: [] }
+      case 'finding-closed':
+        return this.closed(event)
+      case 'case-finished':
+        return {
+          ...event,
+          // Whoever guesses all values of a case could see that they are right.
+          hashes: undefined,
+          verdicts: event.verdicts.map(withoutReason),
+          skipped: event.skipped?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
+          clients: event.clients?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
+        }
+      case 'claim':
+        return withoutReason(event)
+      case 'clients-waited':
+        return { ...event, waits: event.waits.map(withoutReason) }
+      case 'faults-caused':
+        return { ...event, faults: event.faults.map(withoutReason) }
+      case 'case-not-run':
+        return { ...event, because: withoutQuoted(withoutMessage(event.because)) }
+      case 'incident':
+        return {
+          ...event,
+          detail: event.kind === 'other' ? withoutQuoted(event.detail) : WITHHELD,
+        }
+      case 'version-change':
+        return { ...event, because: withoutQuoted(event.because) }
+      case 'finding-seen':
+        // The type in `shows` may be an ENUM with its labels.
+        return { type: event.type, id: event.id, workload: event.workload, index: event.index }
+      case 'known-listed':
+        return { ...event, known: event.known.map((one) => ({ ...one, case: undefined })) }
+      case 'target-lost':
+        return { ...event, reason: WITHHELD }
+      default:
+        return event
+    }
+  }
+
+  /** Example: `3 rows, sha256:ab12...`. Equal answers have equal digests, whatever the order of their rows. */
+  answer(outcome: Outcome | undefined, columns: readonly Column[]): string {
+    if (!outcome) return 'not reached'
+    switch (outcome.kind) {
+      case 'rows':
+        return `${rowCountText(outcome.rows.length)}, ${this.rowsDigest(outcome, columns)}`
+      case 'done':
+        return outcome.affected === undefined ? 'done' : `${rowCountText(outcome.affected)} changed`
+      case 'error':
+        return `error ${outcome.errorClass}${outcome.sqlstate ? ` ${outcome.sqlstate}` : ''}`
+      case 'violation':
+        return 'protocol violation'
+      case 'unknown':
+        return `unknown (${outcome.reason})`
+    }
+  }
+
+  /** Adds a digest for each answer of the reduced case to the events of a finding. */
+  finding(events: readonly EventBody[], evidence: Evidence): readonly EventBody[] {
+    return events.map((event) =>
+      event.type === 'finding-closed' ? { ...event, steps: this.steps(event, evidence) } : event,
+    )
+  }
+
+  private steps(event: EventOfType<'finding-closed'>, { reference, subject }: Evidence) {
+    return (event.steps ?? []).map((step, index) => {
+      const [right, other] = [reference.records[index], subject.records[index]]
+      const columns = (at: number) => {
+        const outcome = right?.outcomes[at]
+        return outcome?.kind === 'rows' ? outcome.columns : []
+      }
+      const said = (record: typeof right) =>
+        record?.outcomes.map((outcome, at) => this.answer(outcome, columns(at))).join('; ') ??
+        'not reached'
+      return { ...step, reference: said(right), subject: said(other) }
+    })
+  }
+
+  private rowsDigest({ columns, rows }: Rows, types: readonly Column[]): string {
+    const readers = columns.map(({ type }, at) => {
+      const like = types[at]?.type
+      return like?.kind === 'duckdb' ? columnReader(parseDuckType(like.name), type) : undefined
+    })
+    const canonical = (row: Row) => row.map((cell, at) => readers[at]?.(cell) ?? cell)
+    return this.digest(
+      rows
+        .map((row) => JSON.stringify(canonical(row)))
+        .toSorted()
+        .join('\n'),
+    )
+  }
+
+  private digest(text: string): string {
+    const hex = createHmac('sha256', this.key).update(text).digest('hex')
+    return `sha256:${hex.slice(0, DIGEST_LENGTH)}`
+  }
+
+  private mismatch(mismatch: ReportedMismatch): ReportedMismatch {
+    return {
+      kind: 'mismatch',
+      mismatch: mismatch.mismatch,
+      stepIndex: mismatch.stepIndex,
+      summary: 'the answers differ; their values are withheld',
+      reference: this.digest(mismatch.reference),
+      subject: this.digest(mismatch.subject),
+      ignored: [],
+    }
+  }
+
+  /** Copies field by field, so that a field that is added to these events later does not leak values. */
+  private closed(event: EventOfType<'finding-closed'>): EventBody {
+    const smallest = this.withoutValues(event.case)
+    const texts = smallest.plan.steps.map(stepText)
+    return {
+      type: 'finding-closed',
+      finding: event.finding,
+      id: event.id,
+      cause: event.cause,
+      status: event.status,
+      ...(event.observed !== undefined && { observed: WITHHELD }),
+      case: printCase(smallest),
+      originalCase: printCase(this.withoutValues(event.originalCase)),
+      mismatch: this.mismatch(event.mismatch),
+      steps: (event.steps ?? []).map((step, index) => ({
+        session: step.session,
+        text: texts[index] ?? '',
+        reference: saidOnly(step.reference),
+        subject: saidOnly(step.subject),
+      })),
+      blame: event.blame,
+      votes: (event.votes ?? []).map(({ voter, says }) => ({ voter, says, detail: WITHHELD })),
+    }
+  }
+
+  private withoutValues(text: string): Case {
+    return anonymiseCase(parseCase(text, 'a case of this run'), this.swap).case
+  }
+}
+
+function withoutReason<T extends { readonly because?: string }>(verdict: T): T {
+  return verdict.because === undefined ? verdict : { ...verdict, because: WITHHELD }
+}
+
+/** Names an error by its class alone: its message may repeat a value. */
+function withoutMessage(text: string): string {
+  return text.replace(/(\berror [a-z-]+(?: [0-9A-Z]{5})?): .*$/s, '$1')
+}
+
+/** Says why something was left out without what it quotes: an error or a statement may repeat a value. */
+function withoutQuoted(text: string): string {
+  return text.replaceAll(/'(?:[^']|'')*'|"(?:[^"]|"")*"/g, "'...'")
+}
+
+const SAID =
+  /^(?:not reached|done|\d+ rows?(?: changed|, sha256:[0-9a-f]+)?|error [a-z-]+(?: [0-9A-Z]{5})?|protocol violation|unknown \([a-z-]+\))$/
+
+/** Keeps only the parts of an answer that hold no value. */
+function saidOnly(answer: string): string {
+  return answer
+    .split('; ')
+    .map((part) => (SAID.test(part) ? part : (/^error [a-z-]+/.exec(part)?.[0] ?? WITHHELD)))
+    .join('; ')
+}

@@ -1,0 +1,91 @@
+import { UsageError } from '../model/errors.js'
+import type { EventOf, RunEvent } from '../report/events.js'
+import { summarize } from '../report/summary.js'
+import { Duplicates } from '../triage/duplicates.js'
+import { caseKey, type Shard } from './schedule.js'
+
+/** What all logs of one run must have in common: without that, they have other cases. */
+const IN_COMMON = {
+  seed: ({ seed }) => seed,
+  'version of goldeneye': ({ tool }) => tool,
+  'list of workloads': ({ workloads }) => workloads.join(', '),
+  'number of cases': ({ budget }) => budget.cases,
+  'recorded suite': ({ config }) => config.suite,
+  'number of shards': ({ config }) => shardOf(config)?.of,
+} satisfies Record<string, (started: EventOf<'run-started'>) => unknown>
+
+type Log = readonly RunEvent[]
+
+function startOf([first]: Log): EventOf<'run-started'> {
+  if (first?.type === 'run-started') return first
+  throw new UsageError('an event log has no beginning', 'leave out runs that did not start')
+}
+
+function shardOf(config: EventOf<'run-started'>['config']): Shard | undefined {
+  return config.shard as Shard | undefined
+}
+
+/** The events of several shards as one run would have them, with their times, and the names of those that are missing. */
+export function mergedLog(logs: readonly Log[]) {
+  const parts = logs
+    .map((log) => ({ log, started: startOf(log), shard: shardOf(startOf(log).config) }))
+    .sort((one, other) => (one.shard?.part ?? 0) - (other.shard?.part ?? 0))
+  const [first, ...others] = parts
+  if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
+  for (const { started } of others) refuseOther(first.started, started)
+  const duplicates = new Duplicates()
+  for (const event of parts.flatMap(({ log }) => log)) duplicates.learn(event)
+  const names = new Map<string, string>()
+  const finished = new Set<string>()
+  const merged = parts
+    .flatMap(({ log }, at) => log.slice(1).map((event) => ({ event, at })))
+    .filter(({ event: { type } }) => type !== 'run-finished' && type !== 'checkpoint')
+    .sort((one, other) => one.event.t - other.event.t)
+    .flatMap(({ event, at }): RunEvent[] => {
+      if ('finding' in event) {
+        const name = `${at} ${event.finding}`
+        const finding = names.get(name) ?? `F${names.size + 1}`
+        names.set(name, finding)
+        return [duplicates.assignGroup({ ...event, finding })]
+      }
+      if (event.type !== 'case-finished') return [event]
+      // A shard that was run twice counts once.
+      const isFirst = !finished.has(caseKey(event))
+      finished.add(caseKey(event))
+      return isFirst ? [event] : []
+    })
+  const { shard: _, ...config } = first.started.config
+  return { started: { ...first.started, config }, events: merged, missing: missingIn(parts) }
+}
+
+function refuseOther(first: EventOf<'run-started'>, other: EventOf<'run-started'>): void {
+  for (const [what, get] of Object.entries(IN_COMMON)) {
+    const [one, two] = [get(first), get(other)]
+    if (one === two) continue
+    throw new UsageError(
+      `${first.run} and ${other.run} are no parts of one run: the ${what} is ${one ?? 'open'} and ${two ?? 'open'}`,
+      'name only the shards of one run; npx --no-install goldeneye report history compares runs',
+    )
+  }
+}
+
+/** The shards, or runs, that nobody has run to their end. */
+function missingIn(
+  parts: readonly {
+    readonly log: Log
+    readonly started: EventOf<'run-started'>
+    readonly shard: Shard | undefined
+  }[],
+): readonly string[] {
+  const whole = parts.filter(({ log }) => {
+    const { finished, verdict } = summarize(log)
+    return finished && ['agree', 'findings', 'inconclusive'].includes(verdict)
+  })
+  const count = parts[0]?.shard?.of
+  if (count === undefined)
+    return parts.filter((part) => !whole.includes(part)).map(({ started }) => started.run)
+  const done = new Set(whole.map(({ shard }) => (shard?.part ?? 0) % count))
+  return Array.from({ length: count }, (_, at) => at + 1)
+    .filter((part) => !done.has(part % count))
+    .map((part) => `shard ${part}/${count}`)
+}

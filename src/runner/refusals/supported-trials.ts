@@ -1,0 +1,148 @@
+import type { Evidence, StepRecord } from '../../model/history.js'
+import type { Plan } from '../../model/plan.js'
+import type { Oracle } from '../../model/verdict.js'
+import type { CountedReason } from '../../report/events.js'
+import type { Grammar } from '../../sql/peg/grammar.js'
+import { isAbsent } from '../../targets/absent.js'
+import { unanswered } from '../../triage/unanswered.js'
+import {
+  execute,
+  judged,
+  mismatchesOf,
+  type Sides,
+  type Trial,
+  type TrialSettings,
+  tryPlan,
+} from '../../trial/trial.js'
+import { Learner, type UnsupportedStep } from './learner.js'
+import type { Refusals } from './refusals.js'
+import type { StoredTypes } from './stored-types.js'
+
+/** One rejection can mask another, so a case may need several reruns. The last one stops before the first rejection. */
+const RERUNS_MAX = 3
+
+export interface TrialContext {
+  readonly sides: Sides
+  readonly oracles: readonly Oracle[]
+  readonly settings: TrialSettings
+  /** What the endpoint refuses. Undefined where the profile is complete, so that every other refusal is a finding. */
+  readonly refusals: Refusals | undefined
+  /** DuckDB's grammar, which is needed to remove columns from a case. */
+  readonly grammar?: () => Promise<Grammar | undefined>
+  /** Repeats an action that failed because a target was lost, once the target is reachable again. */
+  readonly untilReached: <T>(act: () => Promise<T>) => Promise<T>
+}
+
+/** A trial of the part of a plan that the endpoint accepts, and what was changed for that. */
+export interface SupportedTrial {
+  readonly trial: Trial
+  /**
+   * `refused`: columns and statements that were left out. `simplified`: statements that were sent as simple queries.
+   */
+  readonly refused: readonly CountedReason[]
+  readonly simplified: readonly CountedReason[]
+  /** Earlier attempts in which an answer did not come. A hang may come and go, so the last attempt may not have it. */
+  readonly hung: readonly Trial[]
+}
+
+/** Runs cases without the parts that an unknown endpoint refuses, so that the rest of each case is judged. */
+export class SupportedTrials {
+  constructor(private readonly running: TrialContext) {}
+
+  async run(asPlanned: Plan): Promise<SupportedTrial> {
+    const { refusals, grammar } = this.running
+    const [refused, simplified, hung]: [CountedReason[], CountedReason[], Trial[]] = [[], [], []]
+    if (!refusals) return { trial: await this.tryOnce(asPlanned), refused, simplified, hung }
+    const learner = new Learner({ refusals, grammar, execute: (probe) => this.probe(probe) })
+    let plan = asPlanned
+    for (let reruns = 0; ; reruns += 1) {
+      const stored = await this.withStoredColumns(plan)
+      plan = stored.plan
+      refused.push(...stored.because.map((because) => ({ what: 'column', because, count: 1 })))
+      const supported = refusals.supportedPart(
+        plan,
+        await this.answersOfReference(plan),
+        reruns > 0,
+      )
+      refused.push(...supported.refused.map((one) => ({ what: 'statement', ...one })))
+      simplified.push(...supported.simplified.map((one) => ({ what: 'statement', ...one })))
+      plan = supported.plan
+      const trial = await this.tryOnce(plan)
+      const unsupported = reruns < RERUNS_MAX ? await learner.learn(trial.evidence) : []
+      if (unsupported.length === 0) {
+        // Only the last trial is reported. Giving up a delivery earlier would hide the lost connection.
+        refusals.countLosses(trial.evidence)
+        return { trial, refused, simplified, hung }
+      }
+      hung.push(...onlyHangs(trial, this.running.sides))
+      const rest = (reruns + 1 < RERUNS_MAX ? skipSteps : truncate)(plan, unsupported)
+      refused.push(...rest.skipped)
+      plan = { ...plan, steps: rest.steps }
+    }
+  }
+
+  private async withStoredColumns(plan: Plan): Promise<ReturnType<StoredTypes['supportedPart']>> {
+    const types = this.running.refusals?.stored
+    const grammar = types?.all.length ? await this.running.grammar?.() : undefined
+    return grammar && types ? types.supportedPart(plan, grammar) : { plan, because: [] }
+  }
+
+  private async probe(plan: Plan): Promise<Evidence> {
+    const { sides, settings, untilReached } = this.running
+    const quiet = {
+      ...settings,
+      onLost: undefined,
+      onCut: undefined,
+      watches: undefined,
+      repeatsReference: false,
+    }
+    return (await untilReached(() => tryPlan(plan, sides, [], quiet))).evidence
+  }
+
+  private tryOnce(plan: Plan): Promise<Trial> {
+    const { sides, oracles, settings, untilReached } = this.running
+    return untilReached(() => tryPlan(plan, sides, oracles, settings))
+  }
+
+  /** Executes the plan on the reference to learn the types of its results, which only the reference knows. */
+  private async answersOfReference(plan: Plan): Promise<readonly StepRecord[]> {
+    const { sides, settings, refusals } = this.running
+    if (!refusals?.dependsOnResultTypes || plan.clients || isAbsent(sides.reference.facts)) {
+      return []
+    }
+    const side = { settings, oracles: [], profile: sides.profile }
+    return (await execute(plan, sides.reference, side)).records
+  }
+}
+
+interface RemainingSteps {
+  readonly steps: Plan['steps']
+  readonly skipped: readonly CountedReason[]
+}
+
+function skipSteps({ steps }: Plan, unsupported: readonly UnsupportedStep[]): RemainingSteps {
+  const reasons = new Map(
+    unsupported.flatMap(({ stepIndex, skipReason }) =>
+      skipReason ? [[stepIndex, skipReason] as const] : [],
+    ),
+  )
+  return {
+    steps: steps.filter((_, index) => !reasons.has(index)),
+    skipped: [...reasons.values()].map((because) => ({ what: 'statement', because, count: 1 })),
+  }
+}
+
+function truncate({ steps }: Plan, [first]: readonly UnsupportedStep[]): RemainingSteps {
+  const kept = steps.slice(0, first?.stepIndex)
+  const because = `the case still had unsupported statements after ${RERUNS_MAX} attempts`
+  return {
+    steps: kept,
+    skipped: [{ what: 'statement', because, count: steps.length - kept.length }],
+  }
+}
+
+/** A trial without its refusals, which are no findings; nothing where every answer came in time. */
+function onlyHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
+  const trial = judged(evidence, sides, [unanswered])
+  return mismatchesOf(trial).some(({ mismatch }) => mismatch.mismatch === 'hang') ? [trial] : []
+}

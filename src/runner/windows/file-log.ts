@@ -1,0 +1,40 @@
+import type { Step } from '../../model/plan.js'
+import { FindingsLog } from '../../triage/findings-log.js'
+import type { Finding } from '../../triage/investigate/finding.js'
+import type { WaitingDifference } from '../../triage/queue.js'
+
+/** Writes what is found in a file that is replayed in windows, and counts the statements that show it. */
+export class FileLog extends FindingsLog {
+  /** By the id of a finding: how many statements show it, and the line of the first. */
+  readonly shown = new Map<string, { readonly count: number; readonly firstLine: number }>()
+  line = 0
+  /** Why the last difference that was looked into proves nothing. */
+  doubt: string | undefined
+
+  readonly lines: WeakMap<Step, number>
+
+  constructor(...[sides, emit, options]: ConstructorParameters<typeof FindingsLog>) {
+    const lines = new WeakMap<Step, number>()
+    super(sides, emit, { ...options, lineOf: (step) => lines.get(step) })
+    this.lines = lines
+  }
+
+  override finding(finding: Finding, cause: string, waiting: WaitingDifference): void {
+    super.finding(finding, cause, waiting)
+    this.count(finding.id, 0)
+  }
+
+  /** All of them are in one case, so only their number is told, in the end. */
+  override again(id: string): void {
+    this.count(id, 1)
+  }
+
+  private count(id: string, more: number): void {
+    const { count, firstLine } = this.shown.get(id) ?? { count: 0, firstLine: this.line }
+    this.shown.set(id, { count: count + more, firstLine })
+  }
+
+  override nothing(because: string): void {
+    this.doubt ??= because
+  }
+}

@@ -1,0 +1,336 @@
+import type { StepsPart } from '../../cases/import/stream/case-stream.js'
+import { Interrupted } from '../../model/errors.js'
+import type { Evidence, StepRecord } from '../../model/history.js'
+import type { CaseId, Plan, Step } from '../../model/plan.js'
+import { mismatchesIn, type Verdict, verdictOf } from '../../model/verdict.js'
+import { dependencySlices } from '../../reduce/slice.js'
+import { tidy } from '../../reduce/tidy.js'
+import { plural } from '../../report/numbers.js'
+import { skeleton } from '../../sql/skeleton.js'
+import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import { skippedAsKnown } from '../../triage/accepted/known-events.js'
+import { Findings } from '../../triage/findings.js'
+import type { Investigation } from '../../triage/investigate/investigate.js'
+import { isToldIdle, mayLeaveOtherRows, withoutIdle } from '../../triage/masks/mask-difference.js'
+import { isCutShort } from '../../trial/cut-short.js'
+import { leftOutAt } from '../../trial/one-sided.js'
+import {
+  type JudgedMismatch,
+  judged,
+  mismatchesOf,
+  mismatchOf,
+  type Sides,
+  type Trial,
+  tryPlan,
+} from '../../trial/trial.js'
+import { BothSides, endOfStretch } from './both-sides.js'
+import { EarlierSteps, evidenceOf, lengthOf } from './earlier-steps.js'
+import type { FileLog } from './file-log.js'
+import type { Totals } from './totals.js'
+
+const WINDOW_STEPS = 1_000
+/** A window with more characters than this ends early: a dump has a COPY of millions in each of its steps. */
+const WINDOW_LENGTH_MAX = 4 * 1024 * 1024
+const RUN_AGAIN_MAX = 24
+
+export interface WindowDifference extends JudgedMismatch {
+  readonly evidence: Evidence
+  readonly line: number
+}
+
+export interface WindowsPlace {
+  readonly from: CaseId
+  readonly sides: Sides
+  readonly investigation: Investigation
+  readonly known: KnownDifferences
+  readonly log: FileLog
+  readonly totals: Totals
+  readonly windowSteps?: number
+  readonly tell: (progress: WindowsProgress) => void
+  readonly remark: (text: string) => void
+  /** Called with each difference of a statement that is no doubt, in the order of the file. */
+  readonly differs?: (difference: WindowDifference) => void
+}
+
+export interface WindowsProgress {
+  readonly statements: number
+  readonly share: number
+  readonly line: number
+  readonly findings: number
+}
+
+/**
+ * Both sides execute a window of steps, the window is judged, its answers are forgotten, and the next one begins.
+ * When the run is interrupted, the window that is not judged yet is dropped.
+ */
+export async function replayWindows(
+  parts: AsyncIterable<StepsPart>,
+  place: WindowsPlace,
+): Promise<void> {
+  const { windowSteps = WINDOW_STEPS, investigation, log, totals } = place
+  const settings = { ...investigation.settings, signal: investigation.signal }
+  const run = new LongReplay(await BothSides.open(place.sides, settings), {
+    ...place,
+    sides: { ...place.sides },
+  })
+  try {
+    let rest: StepsPart = { steps: [], lines: [], sessions: [], share: 0 }
+    const replay = async (count: number) => {
+      const done = await run.window({ ...rest, steps: rest.steps.slice(0, count) })
+      const line = rest.lines[done - 1] ?? 0
+      rest = { ...rest, steps: rest.steps.slice(done), lines: rest.lines.slice(done) }
+      const { statements } = totals
+      place.tell({ statements, share: rest.share, line, findings: log.shown.size })
+    }
+    for await (const { steps, lines, ...part } of parts) {
+      rest = { ...part, steps: [...rest.steps, ...steps], lines: [...rest.lines, ...lines] }
+      // A step that waits for the last one may be the first of the next part.
+      for (let end = endOfWindow(rest.steps, windowSteps); end < rest.steps.length; ) {
+        await replay(end)
+        end = endOfWindow(rest.steps, windowSteps)
+      }
+    }
+    while (rest.steps.length > 0) await replay(endOfWindow(rest.steps, windowSteps))
+    await run.end(rest)
+  } finally {
+    await run.close()
+  }
+}
+
+/** How many of these steps are the next window: as many as an option says, or fewer where they have much data. */
+function endOfWindow(steps: readonly Step[], windowSteps: number): number {
+  let [count, length] = [0, 0]
+  for (const step of steps) {
+    if (count >= windowSteps || length >= WINDOW_LENGTH_MAX) break
+    count += 1
+    length += lengthOf(step)
+  }
+  return endOfStretch(steps, count)
+}
+
+class LongReplay {
+  private readonly findings: Findings
+  private readonly earlier = new EarlierSteps()
+  private readonly open = new Set<string>()
+  /** Statements that one side does not have, without their values. They are not sent again. */
+  private readonly refused = new Set<string>()
+  private runAgain = 0
+  /** Whether a difference was seen after which the sides may have other rows. */
+  private mayDiffer = false
+
+  constructor(
+    private readonly both: BothSides,
+    private readonly place: WindowsPlace,
+  ) {
+    const { sides, investigation, known, log, from } = place
+    this.findings = new Findings(sides, { ...investigation, known, isFile: true }, log)
+    this.findings.begin(from)
+  }
+
+  close(): Promise<void> {
+    return this.both.close()
+  }
+
+  async window({ steps, lines, sessions }: StepsPart): Promise<number> {
+    const sent = this.sendable({ sessions, steps, features: [] })
+    if (sent.length === 0) return steps.length
+    for (const index of sent) this.place.log.lines.set(steps[index] as Step, lines[index] ?? 0)
+    const evidence = await this.both.run(
+      sent.map((index) => steps[index] as Step),
+      sessions,
+    )
+    if (this.place.investigation.signal.aborted) throw new Interrupted()
+    this.place.totals.addEvidence(evidence)
+    await this.judge(this.withoutRefused(evidence))
+    await this.settleSessions(evidence)
+    return sent[evidence.plan.steps.length] ?? steps.length
+  }
+
+  /** Compares what is there in the end, unless a finding may be the reason for a difference there. */
+  async end({ sessions }: Pick<StepsPart, 'sessions'>): Promise<void> {
+    const { investigation, totals, sides, log, from } = this.place
+    const oracles = investigation.oracles.filter(({ readsState }) => readsState === true)
+    await this.findings.end()
+    const isExplained = this.mayDiffer && log.shown.size > 0
+    if (oracles.length === 0 || isExplained || this.open.size > 0) return
+    const plan = { sessions, steps: [], features: [] }
+    const { evidence } = this.earlier.before({ plan, ...(await this.both.state()) })
+    const trial = judged(evidence, sides, oracles)
+    for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+    const found = mismatchOf(trial)
+    if (!found || (await this.showsAgain(evidence.plan, ({ oracle }) => oracle === found.oracle)))
+      return
+    const observed = `${found.mismatch.summary}; seen at the end of ${from.workload}, not reduced, because`
+    this.findings.reportAsSeen(trial, from, `${observed} ${this.whyNotAgain(evidence.plan)}`)
+  }
+
+  private sendable(plan: Plan): readonly number[] {
+    const { known, totals } = this.place
+    const { kept, notSent } = known.withoutKnownReads(plan)
+    for (const { because, count } of skippedAsKnown(notSent)) totals.skip(because, count)
+    if (this.refused.size === 0) return kept
+    return kept.filter((index) => {
+      const step = plan.steps[index]
+      const isRefused = step?.kind === 'statement' && this.refused.has(skeleton(step.statement.sql))
+      if (isRefused) totals.skip('one side does not have it')
+      return !isRefused
+    })
+  }
+
+  /** The evidence without the steps that only one side has. What is like them is not sent any more. */
+  private withoutRefused(window: Evidence): Evidence {
+    const { plan } = window
+    const steps = plan.steps.filter((step, index) => {
+      const because = leftOutAt(window, index, this.place.sides.profile)
+      if (because === undefined || step.kind !== 'statement') return true
+      this.refused.add(skeleton(step.statement.sql))
+      this.place.totals.skip(because)
+      return false
+    })
+    return steps.length === plan.steps.length ? window : evidenceOf(window, { ...plan, steps })
+  }
+
+  private async judge(window: Evidence, fromStep = 0): Promise<void> {
+    const { sides, investigation, totals, log } = this.place
+    const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
+    let trial = judged(window, sides, oracles)
+    let added = 0
+    if (mismatchOf(trial)) {
+      const whole = this.earlier.before(window)
+      trial = judged(whole.evidence, sides, oracles)
+      added = whole.added
+    }
+    const { evidence } = trial
+    const verdicts = trial.verdicts.map(({ oracle, verdict }) => ({
+      oracle,
+      verdict: inWindow(verdict, added),
+    }))
+    const found = mismatchesOf({ evidence, verdicts }).filter(
+      ({ mismatch: { stepIndex = added } }) => stepIndex - added >= fromStep,
+    )
+    const doubts: string[] = []
+    for (const one of found) {
+      const line = log.lines.get(evidence.plan.steps[one.mismatch.stepIndex ?? -1] as Step) ?? 0
+      log.line = line
+      this.mayDiffer ||= mayLeaveOtherRows(one.mismatch, evidence)
+      const doubt = await this.lookInto(one, evidence)
+      if (doubt === undefined) this.place.differs?.({ ...one, evidence, line })
+      else doubts.push(doubt)
+    }
+    const [because] = doubts
+    const isDoubtful = because !== undefined && doubts.length === found.length
+    for (const { oracle, verdict } of verdicts) {
+      const { ignored } = verdict
+      const isOfDoubt = isDoubtful && oracle === found[0]?.oracle
+      totals.addVerdict(
+        oracle.name,
+        isOfDoubt ? { kind: 'inconclusive', because, ignored } : verdict,
+      )
+    }
+    // The oracle stops at a BEGIN that the subject answers as idle, so the steps after it are judged again.
+    const idle = found.find(({ mismatch }) => isToldIdle(mismatch, evidence))?.mismatch.stepIndex
+    if (idle === undefined) this.earlier.add(window, log.lines)
+    else await this.judge(withoutIdle(window, idle - added), idle - added + 1)
+  }
+
+  /**
+   * Runs a difference again on clean schemas, behind the earlier statements that it may depend on. One that does not
+   * show is reported as it was seen. Gives why a difference proves nothing.
+   */
+  private async lookInto(one: JudgedMismatch, evidence: Evidence): Promise<string | undefined> {
+    const { from, log } = this.place
+    const { plan } = evidence
+    const { stepIndex = -1, mismatch } = one.mismatch
+    const step = plan.steps[stepIndex] as Step
+    const byItself = trialOf(one, evidence, { ...plan, steps: [step] })
+    if (this.findings.recognises(byItself, from)) return undefined
+    const plans = [...dependencySlices(plan.steps.slice(0, stepIndex + 1))]
+      .filter((steps, at, all) => steps.length !== all[at - 1]?.length)
+      .flatMap((steps) => tidy({ ...plan, steps }) ?? [])
+    const most = plans.at(-1) ?? byItself.evidence.plan
+    const report = (because: string) => {
+      const observed = `${one.mismatch.summary}; seen at line ${log.line} of ${from.workload}, not reduced, because ${because}`
+      this.findings.reportAsSeen(trialOf(one, evidence, most), from, observed)
+      this.findings.recognises(byItself, from)
+    }
+    if (this.runAgain >= RUN_AGAIN_MAX) {
+      report(`${RUN_AGAIN_MAX} differences of this file were reduced before`)
+      return undefined
+    }
+    this.runAgain += 1
+    try {
+      log.doubt = undefined
+      for (const again of plans) {
+        const isSame = ({ mismatch: other }: JudgedMismatch) =>
+          other.mismatch === mismatch && again.steps[other.stepIndex ?? -1] === step
+        if (!(await this.showsAgain(again, isSame))) continue
+        return this.findings.recognises(byItself, from) ? undefined : log.doubt
+      }
+    } catch (error) {
+      if (isCutShort(error) && !this.findings.recognises(byItself, from))
+        report('the run ended before it was run again')
+      throw error
+    }
+    report(this.whyNotAgain(most))
+    return undefined
+  }
+
+  /** Runs a plan on clean schemas. If it shows what is looked for, all that it shows is looked into. */
+  private async showsAgain(
+    plan: Plan,
+    isWanted: (found: JudgedMismatch) => boolean,
+  ): Promise<boolean> {
+    const { sides, investigation, from } = this.place
+    const trial = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
+    const shows = (verdicts: Trial['verdicts']) =>
+      mismatchesOf({ ...trial, verdicts }).some(isWanted)
+    if (!trial.verdicts.some((one) => shows([one]))) return false
+    await this.findings.consider(trial, from)
+    while (await this.findings.next());
+    return true
+  }
+
+  private whyNotAgain({ steps }: Plan): string {
+    const reason = `it did not show behind the ${plural(steps.length - 1, 'statement')} that it depends on`
+    return this.earlier.isCut ? `${reason}, and others are not known any more` : reason
+  }
+
+  /** Such a session gets a new connection on both sides: they would answer everything behind it differently. */
+  private async settleSessions({ plan, reference, subject }: Evidence): Promise<void> {
+    const last = new Map<string, readonly [StepRecord, StepRecord | undefined]>()
+    for (const [index, record] of reference.records.entries()) {
+      last.set(record.session, [record, subject.records[index]])
+      if (plan.steps[index]?.kind !== 'close') continue
+      last.delete(record.session)
+      this.open.delete(record.session)
+    }
+    const isTold = this.place.sides.profile.status !== 'untold'
+    for (const [session, [left, right]] of last) {
+      const isLost = isGone(left) || isGone(right)
+      if (isLost || (isTold && left.status !== right?.status)) {
+        const why = isLost ? 'has lost its connection' : 'is in a transaction on one side only'
+        this.place.remark(`session ${session} ${why}, and continues with a new one`)
+        await this.both.reopen(session)
+        this.earlier.reconnect(session)
+        this.open.delete(session)
+      } else if (left.status === 'T' || left.status === 'E') this.open.add(session)
+      else if (left.outcomes.length > 0) this.open.delete(session)
+    }
+  }
+}
+
+function isGone(record: StepRecord | undefined): boolean {
+  const kind = record?.outcomes.at(-1)?.kind
+  return kind === 'unknown' || kind === 'violation'
+}
+
+function trialOf({ oracle, mismatch }: JudgedMismatch, evidence: Evidence, plan: Plan): Trial {
+  const verdict = { ...mismatch, stepIndex: plan.steps.length - 1, others: undefined }
+  return { evidence: evidenceOf(evidence, plan), verdicts: [{ oracle, verdict }] }
+}
+
+function inWindow(verdict: Verdict, added: number): Verdict {
+  const isOwn = ({ stepIndex = added }: { readonly stepIndex?: number }) => stepIndex >= added
+  if (verdict.kind === 'inconclusive' && isOwn(verdict)) return verdict
+  return verdictOf(mismatchesIn(verdict).filter(isOwn), verdict.ignored)
+}

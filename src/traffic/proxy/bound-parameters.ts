@@ -1,0 +1,87 @@
+import type { TracedParameter } from '../../cases/import/trace/trace-lines.js'
+import { parseDuckType } from '../../types/duck-type.js'
+import { NAMES_BY_KIND, OID, type OidType, pgTypeOf } from '../../types/sql-types.js'
+import { binaryReader } from '../../values/postgres/from-pg-binary.js'
+import { textReader } from '../../values/postgres/from-pg-text.js'
+import { BINARY } from '../../values/postgres/pg-binary-scalars.js'
+import { hexOf, utf8Of } from '../../values/text/byte-string.js'
+import type { Bind } from '../../wire/server/frontend-message.js'
+
+/** DuckDB's widest DECIMAL. */
+const DIGITS_MAX = 38
+
+/** The parameters of a Bind. `oids`: declared or described types; 0 or nothing where neither is known. */
+export function tracedParameters(
+  { parameters, parameterFormats }: Pick<Bind, 'parameters' | 'parameterFormats'>,
+  oids: readonly number[],
+): readonly TracedParameter[] {
+  return parameters.map((bytes, index) => {
+    const format = parameterFormats.length === 1 ? parameterFormats[0] : parameterFormats[index]
+    const oid = oids[index] ?? 0
+    // One character for each byte, as the readers of values expect it.
+    const cell = bytes === null ? null : bytes.toString('latin1')
+    const declared = oid === OID.unknown ? 0 : oid
+    if (cell === null) return nullOf(declared)
+    return format === 1 ? binaryParameter(cell, declared) : textParameter(cell, declared)
+  })
+}
+
+function nullOf(oid: number): TracedParameter {
+  const known = pgTypeOf(oid)
+  const name = known && duckName(known, { depth: 1, digits: '0' })
+  return name === undefined ? { text: null } : { type: name, text: null }
+}
+
+function textParameter(cell: string, oid: number): TracedParameter {
+  const text = utf8Of(cell)
+  if (text === undefined || text.includes('\0')) return { hex: hexOf(cell), oid }
+  const known = pgTypeOf(oid)
+  if (!known) return { text }
+  const depth = /^\{*/.exec(text)?.[0].length ?? 0
+  const type = duckName(known, { depth, digits: text })
+  const value = type === undefined ? undefined : textReader(parseDuckType(type))(text)
+  return value === undefined ? { text } : { type, text: duckText(type, value) }
+}
+
+function binaryParameter(cell: string, oid: number): TracedParameter {
+  const known = pgTypeOf(oid)
+  // Nobody said what the bytes are. Drivers send their byte strings like that.
+  if (oid === 0) return { hex: hexOf(cell) }
+  if (!known) return { hex: hexOf(cell), oid }
+  const number = known.kind === 'numeric' && !known.isArray
+  const digits = number ? BINARY.numeric(cell, 0, cell.length) : '0'
+  const depth = known.isArray && cell.length >= 4 ? cell.charCodeAt(3) : 0
+  const type = duckName(known, { depth, digits: digits ?? '' })
+  const value = type === undefined ? undefined : binaryReader(parseDuckType(type), oid)(cell)
+  if (value !== undefined) return { type, text: duckText(type, value) }
+  const text = known.isArray ? undefined : BINARY[known.kind](cell, 0, cell.length)
+  return text === undefined ? { hex: hexOf(cell), oid } : { text }
+}
+
+interface Shape {
+  /** How deep the lists are. */
+  readonly depth: number
+  /** A number as text, which decides the width of a DECIMAL. */
+  readonly digits: string
+}
+
+/** DuckDB's name of PostgreSQL's type; undefined where it has none, or where the value does not fit. */
+function duckName({ kind, isArray }: OidType, { depth, digits }: Shape): string | undefined {
+  const names: Readonly<Record<string, string>> = { ...NAMES_BY_KIND, jsonb: 'JSON' }
+  // The elements of a list of numerics may have different widths, so the list is left to the server.
+  const name = kind === 'numeric' ? (isArray ? undefined : decimalFor(digits)) : names[kind]
+  return name === undefined ? undefined : `${name}${isArray ? '[]'.repeat(Math.max(depth, 1)) : ''}`
+}
+
+function decimalFor(text: string): string | undefined {
+  const number = /^[+-]?(\d*)(?:\.(\d*))?$/.exec(text)
+  const [, whole = '', fraction = ''] = number ?? []
+  const width = Math.max(whole.replace(/^0+/, '').length + fraction.length, 1)
+  if (!number || width > DIGITS_MAX) return undefined
+  return `DECIMAL(${width},${fraction.length})`
+}
+
+/** The text that DuckDB casts to the type. Only that of a BLOB is not the canonical one. */
+function duckText(type: string | undefined, canonical: string): string {
+  return type === 'BLOB' ? canonical.slice(2).replaceAll(/../g, '\\x$&') : canonical
+}

@@ -1,0 +1,258 @@
+import { once } from 'node:events'
+import { createServer, type Server, type Socket } from 'node:net'
+import { TLSSocket } from 'node:tls'
+import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
+import { ALPN } from '../../targets/postgres-protocol/connection/tls-options.js'
+import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import { bytesOf, noServer } from '../../wire/server/messages.js'
+import { ChannelBindingFilter, canBindThrough } from './channel-binding.js'
+import { relay } from './relay.js'
+import { readOpening, startupParameters } from './startup.js'
+import { connectUpstream, listHosts, type Upstream } from './upstream.js'
+
+const CANCEL_HEADER_BYTES = 8
+
+/** Sees what passes between one client and the server, after it was forwarded. */
+export interface Onlooker {
+  client(bytes: Buffer): void
+  server(bytes: Buffer): void
+  /** The client asks, on another connection, to cancel what runs here. */
+  cancelled(): void
+  closed(how: string): void
+  /** With which a client can cancel what runs here, in hexadecimal; the server sends it once. */
+  readonly key: string | undefined
+}
+
+export interface ProxyOptions {
+  /** The servers of the URL. The first reachable one that matches target_session_attrs is used. */
+  readonly endpoints: readonly ConnectionSettings[]
+  /** Called for each session, with the parameters of its startup message. */
+  readonly follow: (
+    startup: Readonly<Record<string, string>>,
+    server: ConnectionSettings,
+  ) => Onlooker
+  /** Sessions wait for this before they are forwarded. */
+  readonly ready?: Promise<unknown>
+  /** Gets a sentence for the user. */
+  readonly say: (sentence: string) => void
+  /** For TLS between clients and the proxy, in PEM. */
+  readonly certificate?: { readonly cert: Buffer; readonly key: Buffer }
+}
+
+/** Stands between clients and a server, and forwards all bytes. An onlooker for each session sees them. */
+export class SessionProxy {
+  private readonly clients = new Set<Socket>()
+  private readonly sessions = new Map<Onlooker, ConnectionSettings>()
+  private readonly listener: Server
+  /** Clients, by address and user, whose TLS login failed on channel binding. libpq retries them without TLS. */
+  private readonly downgrading = new Set<string>()
+  private readonly warnings = new Set<string>()
+
+  private constructor(private readonly options: ProxyOptions) {
+    const asTheyCome = { allowHalfOpen: true, pauseOnConnect: true, noDelay: true }
+    this.listener = createServer(asTheyCome, (client) => this.accept(client))
+  }
+
+  /** Throws the error of the system where the address cannot be used. */
+  static async listen(
+    address: { readonly host: string; readonly port: number },
+    options: ProxyOptions,
+  ): Promise<SessionProxy> {
+    const proxy = new SessionProxy(options)
+    await once(proxy.listener.listen(address), 'listening')
+    proxy.listener.on('error', (error) => options.say(`no client was accepted: ${error.message}`))
+    return proxy
+  }
+
+  get port(): number {
+    const address = this.listener.address()
+    return typeof address === 'object' && address !== null ? address.port : 0
+  }
+
+  get isUsed(): boolean {
+    return this.clients.size > 0
+  }
+
+  async close(): Promise<void> {
+    const isClosed = new Promise<void>((resolve) => this.listener.close(() => resolve()))
+    for (const onlooker of this.sessions.keys()) onlooker.closed('the recording was ended')
+    for (const client of this.clients) client.destroy()
+    await isClosed
+  }
+
+  private accept(client: Socket): void {
+    this.clients.add(client)
+    client.on('error', () => undefined)
+    client.on('close', () => this.clients.delete(client))
+    this.open(client).catch((error: unknown) => {
+      client.destroy()
+      if (!(error instanceof ConnectFailure)) throw error
+    })
+  }
+
+  private async open(accepted: Socket): Promise<void> {
+    let client = accepted
+    let isRefused = false
+    for (;;) {
+      const opening = await readOpening(client)
+      const { certificate } = this.options
+      const isPlain = client === accepted
+      switch (opening.kind) {
+        case 'handshake':
+          if (!certificate || !isPlain) return this.refuse(client, WITHOUT_CERTIFICATE)
+          client = await encrypted(client, certificate)
+          break
+        case 'tls':
+          isRefused = !certificate || !isPlain
+          client.write(isRefused ? 'N' : 'S')
+          // Bytes that came before the encryption could be somebody else's.
+          if (!isRefused && opening.hasMore) return this.refuse(client, 'sent more than it may')
+          if (certificate && isPlain) client = await encrypted(client, certificate)
+          break
+        case 'gss':
+          client.write('N')
+          break
+        case 'cancel':
+          return this.cancel(client, opening.packet)
+        case 'session':
+          return this.begin(client, opening.packet)
+        case 'foreign':
+          return this.refuse(client, 'does not speak the PostgreSQL protocol')
+        case 'gone':
+          if (isRefused) return this.refuse(client, WITHOUT_CERTIFICATE)
+          client.destroy()
+          return
+      }
+    }
+  }
+
+  private refuse(client: Socket, why: string): void {
+    this.options.say(`a client was turned away or left: it ${why}`)
+    client.destroy()
+  }
+
+  private async begin(client: Socket, packet: Buffer): Promise<void> {
+    await this.options.ready
+    const startup = startupParameters(packet)
+    const login = `${client.remoteAddress} ${startup.user}`
+    const isPlain = !(client instanceof TLSSocket)
+    if (isPlain && this.downgrading.has(login)) return this.reject(client, NO_FALLBACK)
+    const server = await this.reached(client)
+    if (!server) return
+    if (isPlain && this.options.certificate) this.warnOnce(PLAIN_DESPITE_CERTIFICATE)
+    else if (isPlain && server.isTls) this.warnOnce(PLAIN_WITHOUT_CERTIFICATE)
+    else if (!isPlain && !server.isTls) this.warnOnce(PLAIN_UPSTREAM)
+    const onlooker = this.options.follow(startup, server.endpoint)
+    this.sessions.set(onlooker, server.endpoint)
+    this.follow(client, server, { onlooker, login })
+    server.socket.write(packet)
+  }
+
+  private warnOnce(warning: string): void {
+    if (!this.warnings.has(warning)) this.options.say(`warning: ${warning}`)
+    this.warnings.add(warning)
+  }
+
+  private reject(client: Socket, reason: string): void {
+    this.warnOnce(reason)
+    client.resume().end(bytesOf(noServer(`goldeneye: ${reason}`)))
+  }
+
+  /** The client is told when there is no server, as a server would tell it. */
+  private async reached(client: Socket): Promise<Upstream | undefined> {
+    try {
+      const server = await connectUpstream(this.options.endpoints)
+      if (!client.destroyed) return server
+      server.socket.destroy()
+    } catch (error) {
+      if (!(error instanceof ConnectFailure)) throw error
+      this.options.say(error.message)
+      client.resume().end(bytesOf(noServer(`goldeneye: ${error.message}`)))
+    }
+    return undefined
+  }
+
+  private follow(
+    client: Socket,
+    server: Upstream,
+    { onlooker, login }: { readonly onlooker: Onlooker; readonly login: string },
+  ): void {
+    const canBind = canBindThrough(client, server.socket, this.options.certificate?.cert)
+    const binding = server.isTls && !canBind ? new ChannelBindingFilter() : undefined
+    server.socket.setNoDelay(true)
+    this.noteEnd(client, server.socket, onlooker)
+    relay(server.socket, client, {
+      look: (bytes) => onlooker.server(bytes),
+      ...(binding && { pass: (bytes) => binding.pass(bytes) }),
+    })
+    const look = (bytes: Buffer) => {
+      onlooker.client(bytes)
+      if (!binding?.isRejected(bytes)) return
+      this.downgrading.add(login)
+      this.reject(client, NO_BINDING)
+      server.socket.destroy()
+    }
+    relay(client, server.socket, { look })
+  }
+
+  /** What the server still answers after the client has left is seen, too. */
+  private noteEnd(client: Socket, server: Socket, onlooker: Onlooker): void {
+    let first: string | undefined
+    for (const [name, socket] of Object.entries({ client, server })) {
+      for (const event of ['end', 'close'])
+        socket.once(event, () => {
+          first ??= `the ${name} closed the connection`
+        })
+    }
+    server.once('close', () => {
+      onlooker.closed(first ?? '')
+      this.sessions.delete(onlooker)
+    })
+  }
+
+  /** Sends the request on to the server that runs the session, and waits until that has taken it. */
+  private async cancel(client: Socket, packet: Buffer): Promise<void> {
+    const key = packet.toString('hex', CANCEL_HEADER_BYTES)
+    const [onlooker, endpoint] = [...this.sessions].find(([session]) => session.key === key) ?? []
+    const endpoints = endpoint ? [endpoint] : listHosts(this.options.endpoints)
+    // libpq sends the request unencrypted, and some servers count an encrypted one as a failed login.
+    const keepsTls = (host: ConnectionSettings) =>
+      client instanceof TLSSocket || host.sslNegotiation === 'direct'
+    const { socket } = await connectUpstream(
+      endpoints.map((host) => (keepsTls(host) ? host : { ...host, sslMode: 'disable' })),
+    )
+    onlooker?.cancelled()
+    const ignore = () => undefined
+    relay(socket, client, { look: ignore })
+    relay(client, socket, { look: ignore })
+    socket.write(packet)
+  }
+}
+
+const WITHOUT_CERTIFICATE =
+  'wants TLS, which the proxy has only with --cert and --key; or let it connect with sslmode=disable'
+
+const BINDING_REMEDY =
+  "connect with channel_binding=disable (PGCHANNELBINDING=disable), or give --cert and --key the server's own certificate"
+const NO_BINDING = `SCRAM channel binding fails through the proxy: ${BINDING_REMEDY}`
+const NO_FALLBACK = `rejected an unencrypted connection after a failed TLS login: ${BINDING_REMEDY}`
+const PLAIN_DESPITE_CERTIFICATE =
+  'a client connected unencrypted although the proxy offers TLS; set sslmode=require on the client'
+const PLAIN_WITHOUT_CERTIFICATE =
+  'the server uses TLS, but clients reach the proxy unencrypted; offer TLS with --cert and --key'
+const PLAIN_UPSTREAM =
+  'a client uses TLS, but the proxy reaches the server unencrypted; add sslmode=require to --to'
+
+async function encrypted(
+  socket: Socket,
+  { cert, key }: NonNullable<ProxyOptions['certificate']>,
+): Promise<Socket> {
+  const secure = new TLSSocket(socket, { isServer: true, cert, key, ALPNProtocols: [ALPN] })
+  await new Promise<void>((resolve) => {
+    secure.once('secure', () => resolve())
+    // The next reader notices that it is closed.
+    secure.once('close', () => resolve())
+    secure.on('error', () => secure.destroy())
+  })
+  return secure
+}

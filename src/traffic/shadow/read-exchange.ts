@@ -1,0 +1,285 @@
+import { readSentForm } from '../../cases/import/trace/sent-form.js'
+import type { Cell, Column, Outcome, Row, TransactionStatus } from '../../model/outcome.js'
+import { type Statement, statement } from '../../model/statement.js'
+import { classOfPgError } from '../../targets/postgres-protocol/sqlstate.js'
+import {
+  affectedRows,
+  type BackendMessage,
+  countOfTag,
+  readMessage,
+  verbOfTag,
+} from '../../wire/client/backend-message.js'
+import { readDataRow } from '../../wire/client/data-row.js'
+import { type BufferedMessage, FrameReader } from '../../wire/client/frame-reader.js'
+import { WireViolation } from '../../wire/client/wire-violation.js'
+import { type Bind, readFrontendMessage } from '../../wire/server/frontend-message.js'
+import { tracedParameters } from '../proxy/bound-parameters.js'
+import { forget, messagesIn } from './exchange.js'
+import { OIDS_OF_USERS } from './same-answer.js'
+
+/** What a server has said about a prepared statement. */
+interface Described {
+  readonly sql: string
+  oids: readonly number[]
+  columns?: readonly Column[]
+}
+
+/** A text that is executed, or only prepared, with the answers to it. */
+interface Asked {
+  readonly statement: Statement
+  readonly described?: Described
+  readonly formats: readonly number[]
+  /** How many ReadyForQuery come before its answer. */
+  readonly part: number
+  readonly isQuery: boolean
+  readonly isPrepared: boolean
+  readonly outcomes: Outcome[]
+}
+
+/** A Describe that waits for its answer. */
+type Describing = Pick<Asked, 'part'> & { readonly of: Described | undefined }
+
+export interface ReadExchange {
+  /** In the same order for both servers. Without outcomes where the statement was skipped. */
+  readonly asked: readonly Pick<Asked, 'statement' | 'outcomes'>[]
+  readonly status: TransactionStatus | undefined
+}
+
+interface BoundPortal {
+  readonly bind: Bind
+  readonly of: Described | undefined
+}
+
+const PREPARED_MAX = 100
+
+/** Reads the answers of one server to what an application sends. There is one for each session and server. */
+export class AnswerReader {
+  private readonly statements = new Map<string, Described>()
+  private readonly portals = new Map<string, BoundPortal>()
+  /** Requests with names for later ones, and their answers, which are read when somebody needs them. */
+  private prepared: (readonly [request: Buffer, answer: Buffer])[] = []
+
+  prepares(request: Buffer, answer: Buffer): void {
+    this.prepared.push([request, answer])
+    if (this.prepared.length > PREPARED_MAX) this.readPrepared()
+  }
+
+  /** Throws WireViolation for an answer that breaks the protocol, and ProtocolError for such a request. */
+  read(request: Buffer, answer: Buffer): ReadExchange {
+    this.readPrepared()
+    return this.readOne(request, answer)
+  }
+
+  private readPrepared(): void {
+    for (const earlier of this.prepared.splice(0)) this.readOne(...earlier)
+  }
+
+  private readOne(request: Buffer, answer: Buffer): ReadExchange {
+    const { asked, describes } = this.askedIn(request)
+    const reader = new FrameReader()
+    reader.push(answer)
+    const place = new Place(asked, describes)
+    for (let frame = reader.next(); frame; frame = reader.next()) place.take(frame)
+    return { asked, status: place.status }
+  }
+
+  private askedIn(request: Buffer) {
+    const asked: Asked[] = []
+    const describes: Describing[] = []
+    const { portals } = this
+    let part = 0
+    let parsed: Described | undefined
+    for (const { type, body } of messagesIn(request)) {
+      if (type === 'S') {
+        if (parsed && asked.every((one) => one.part !== part))
+          asked.push({
+            ...asking(statement(parsed.sql), part),
+            described: parsed,
+            isPrepared: true,
+          })
+        parsed = undefined
+        part += 1
+        continue
+      }
+      if (type === 'C') forget(body, this.statements, portals)
+      if (!'QPBDE'.includes(type)) continue
+      const message = readFrontendMessage({ type, body })
+      if (message.kind === 'query') {
+        asked.push({ ...asking(statement(message.sql), part), isQuery: true })
+        part += 1
+      } else if (message.kind === 'parse') {
+        parsed = { sql: message.sql, oids: message.parameterOids }
+        this.statements.set(message.name, parsed)
+      } else if (message.kind === 'bind')
+        portals.set(message.portal, { bind: message, of: this.statements.get(message.statement) })
+      else if (message.kind === 'describe')
+        describes.push({
+          part,
+          of:
+            message.of === 'statement'
+              ? this.statements.get(message.name)
+              : portals.get(message.name)?.of,
+        })
+      else if (message.kind === 'execute') {
+        const { bind, of } = portals.get(message.portal) ?? {}
+        const formats = bind?.resultFormats ?? []
+        asked.push({ ...asking(boundStatement(of, bind), part), described: of, formats })
+      }
+    }
+    return { asked, describes }
+  }
+}
+
+export function readOr(
+  reader: AnswerReader,
+  request: Buffer,
+  answer: Buffer,
+): ReadExchange | Outcome {
+  try {
+    return reader.read(request, answer)
+  } catch (error) {
+    if (error instanceof WireViolation) return error.asOutcome()
+    throw error
+  }
+}
+
+/** Nothing for an answer that breaks the protocol. */
+export function askedIn(...what: Parameters<typeof readOr>): ReadExchange['asked'] {
+  const read = readOr(...what)
+  return 'asked' in read ? read.asked : []
+}
+
+function asking(of: Statement, part: number): Asked {
+  return { statement: of, part, formats: [], isQuery: false, isPrepared: false, outcomes: [] }
+}
+
+/** With values that are typed where anybody has named the type, and literals elsewhere. */
+function boundStatement(of: Described | undefined, bind: Bind | undefined): Statement {
+  if (!of || !bind) return statement('')
+  const params = tracedParameters(bind, of.oids)
+  const fields = { sql: of.sql, delivery: 'extended', params }
+  const { sql, sent } = readSentForm(fields, 'the application')
+  return statement(sql, { delivery: 'extended', ...sent })
+}
+
+/** Goes through the messages of an answer, along what was asked. */
+class Place {
+  status: TransactionStatus | undefined
+  private at = 0
+  private part = 0
+  private columns: readonly Column[] | undefined
+  private rows: Row[] = []
+
+  constructor(
+    private readonly asked: readonly Asked[],
+    private describes: readonly Describing[],
+  ) {}
+
+  take(frame: BufferedMessage): void {
+    if (frame.type === 'D'.charCodeAt(0)) this.row(frame)
+    else if (frame.type === 'd'.charCodeAt(0)) this.copied(frame)
+    else this.message(readMessage(frame))
+  }
+
+  private get current(): Asked | undefined {
+    return this.asked[this.at]
+  }
+
+  private message(message: BackendMessage): void {
+    const { kind } = message
+    if (kind === 'parameter-description') {
+      const described = this.describes[0]?.of
+      if (described) described.oids = message.oids
+    } else if (kind === 'row-description') this.described(message.columns)
+    else if (kind === 'no-data') this.described(undefined)
+    else if (kind === 'command-complete') this.completed(message.tag)
+    else if (kind === 'portal-suspended' || kind === 'empty-query') this.completed(undefined)
+    else if (kind === 'error') {
+      const { sqlstate, message: said } = message.report
+      const errorClass = classOfPgError(sqlstate, said)
+      this.current?.outcomes.push({ kind: 'error', errorClass, sqlstate, message: said })
+    } else if (kind === 'ready') {
+      this.status = message.status
+      this.ready()
+    }
+  }
+
+  /** In a simple query a description begins a result; elsewhere it answers a Describe. */
+  private described(columns: readonly Column[] | undefined): void {
+    const { current } = this
+    const known = columns?.map(withoutOwnType)
+    if (current?.isQuery) this.columns = known
+    else {
+      const described = this.describes[0]?.of
+      this.describes = this.describes.slice(1)
+      if (described) described.columns = known
+      if (current?.isPrepared)
+        current.outcomes.push(
+          known
+            ? { kind: 'rows', columns: known, rows: [] }
+            : { kind: 'done', affected: undefined },
+        )
+    }
+  }
+
+  private get columnsHere(): readonly Column[] {
+    const { described, formats = [] } = this.current ?? {}
+    this.columns ??= described?.columns?.map((column, at) =>
+      inFormat(column, formats.length === 1 ? formats[0] : formats[at]),
+    )
+    return this.columns ?? []
+  }
+
+  private row(frame: BufferedMessage): void {
+    const isBinary = this.columnsHere.map(
+      ({ type }) => type.kind === 'pg' && type.format === 'binary',
+    )
+    this.rows.push(readDataRow(frame, isBinary))
+  }
+
+  private copied({ buffer, body, end }: BufferedMessage): void {
+    this.columns ??= [{ name: '', type: { kind: 'pg', oid: 0, modifier: -1 } }]
+    this.rows.push([buffer.toString('latin1', body, end)] satisfies Cell[])
+  }
+
+  private completed(tag: string | undefined): void {
+    const { current } = this
+    const hasRows = this.columns !== undefined || (!current?.isQuery && current?.described?.columns)
+    const verb = tag === undefined ? undefined : verbOfTag(tag)
+    current?.outcomes.push(
+      hasRows
+        ? {
+            kind: 'rows',
+            columns: this.columnsHere,
+            rows: this.rows,
+            tag: verb,
+            ...(tag !== undefined && { count: countOfTag(tag) }),
+          }
+        : { kind: 'done', affected: tag === undefined ? undefined : affectedRows(tag), tag: verb },
+    )
+    this.columns = undefined
+    this.rows = []
+    if (!current?.isQuery) this.at += 1
+  }
+
+  /** After an error the server skips what comes before the next Sync. */
+  private ready(): void {
+    this.part += 1
+    while (this.current && this.current.part < this.part) this.at += 1
+    this.describes = this.describes.filter(({ part }) => part >= this.part)
+    this.columns = undefined
+    this.rows = []
+  }
+}
+
+function inFormat({ name, type }: Column, format: number | undefined): Column {
+  if (type.kind !== 'pg') return { name, type }
+  const { format: _, ...rest } = type
+  return { name, type: format === 1 ? { ...rest, format: 'binary' } : rest }
+}
+
+/** Each server numbers the types that users have made in its own way. */
+function withoutOwnType({ name, type }: Column): Column {
+  if (type.kind !== 'pg' || type.oid < OIDS_OF_USERS) return { name, type }
+  return { name, type: { ...type, oid: OIDS_OF_USERS } }
+}

@@ -1,0 +1,317 @@
+import type { Evidence, StepRecord } from '../../model/history.js'
+import { type CaseId, type Plan, planOfStatements } from '../../model/plan.js'
+import { type Statement, statement as toStatement } from '../../model/statement.js'
+import type { TargetFacts } from '../../model/target.js'
+import type { FileLog } from '../../runner/windows/file-log.js'
+import type { Totals } from '../../runner/windows/totals.js'
+import { skeleton } from '../../sql/skeleton.js'
+import { isRead } from '../../sql/statement-kind.js'
+import { isAbsent } from '../../targets/absent.js'
+import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import { Findings, type FindingsRecord, type SeenDifference } from '../../triage/findings.js'
+import type { Investigation } from '../../triage/investigate/investigate.js'
+import { mayLeaveOtherRows } from '../../triage/masks/mask-difference.js'
+import { unlessCutShort } from '../../trial/cut-short.js'
+import { judged, mismatchesOf, type Sides, type Trial, tryPlan } from '../../trial/trial.js'
+import type { Doubts } from './doubts.js'
+import { isAboutServer } from './exchange.js'
+import { MADE, type MadeValues, usesMade, withoutMade } from './made-values.js'
+import type { TableComparison } from './table-contents.js'
+import { type Ask, type CopiedCase, caseWithTables, type UserTable } from './user-tables.js'
+
+export interface ShadowPlace {
+  readonly from: CaseId
+  /** Where cases are tried: the candidate, and what is right there. Today's server is asked nothing. */
+  readonly sides: Sides
+  readonly today: TargetFacts
+  readonly investigation: Investigation
+  readonly known: KnownDifferences
+  readonly log: FileLog
+  readonly totals: Totals
+  readonly doubts: Doubts
+  readonly made: MadeValues
+  readonly tables: () => Promise<readonly UserTable[]>
+  readonly askCandidate: Ask
+  /** Gives other values to a case, so that nothing of the users is in a report. */
+  readonly anonymise: (plan: Plan) => Plan
+  /** Whether what is written now may have values of the users, which are then withheld. */
+  readonly privacy: { isPrivate: boolean }
+}
+
+/** The answers of both servers to one statement. */
+export interface BothAnswers {
+  readonly statement: Statement
+  readonly today: Pick<StepRecord, 'outcomes' | 'status'>
+  readonly candidate: Pick<StepRecord, 'outcomes' | 'status'>
+}
+
+interface Difference {
+  readonly trial: Trial
+  readonly form: Form
+  readonly doubt: string | undefined
+  /** The statement behind copies of its tables; undefined where they cannot be read. */
+  readonly copied: CopiedCase | undefined
+}
+
+/** What is known of the differences in statements of one form. */
+interface Form {
+  count: number
+  /** The finding that it has shown with copies of the tables. */
+  id?: string
+  /** The others that arrive while one of them is tried again. */
+  meanwhile?: Difference[]
+}
+
+/** Differences that wait are of different forms, so these are very many. */
+const WAITING_MAX = 200
+const FORMS_MAX = 10_000
+/** In place of the id of a finding. */
+const ACCEPTED = ''
+
+/** What becomes of a difference between today's server and the candidate: it is tried again with copies of the tables. */
+export class ShadowFindings {
+  private readonly findings: Findings
+  private readonly waiting: Difference[] = []
+  private readonly forms = new Map<string, Form>()
+  /** The finding of the case that is tried now. */
+  private shownId: string | undefined
+  /** How many copies of tables are being read. Meanwhile nothing may change them. */
+  copying = 0
+  /** By reason: the number of results that differed and were excused. */
+  readonly excused = new Map<string, number>()
+  private working: Promise<void> | undefined
+
+  constructor(private readonly place: ShadowPlace) {
+    const { sides, investigation, known, log, from, today } = place
+    // Only statements of the applications are counted, and no case that is tried for them.
+    const again = (id: string, { trial }: SeenDifference) => {
+      if (trial.evidence.reference.target === today) log.again(id)
+      else this.shownId ||= id
+    }
+    const record: FindingsRecord = {
+      again,
+      seen: log.seen.bind(log),
+      nothing: log.nothing.bind(log),
+      accepted: (...what) => {
+        log.accepted(...what)
+        this.shownId ??= ACCEPTED
+      },
+      finding: (finding, cause, waiting) => {
+        log.finding(finding, cause, waiting)
+        again(cause, waiting)
+      },
+    }
+    this.findings = new Findings({ ...sides }, { ...investigation, known, isFile: true }, record)
+    this.findings.begin(from)
+  }
+
+  /** `doubt`: why a difference may come from the order of statements. Resolves when the candidate may go on. */
+  async judge(answers: BothAnswers, doubt: string | undefined): Promise<void> {
+    const { sides, totals, doubts } = this.place
+    const { statement, today, candidate } = answers
+    const { sql } = statement
+    const { text, made } = await this.place.made.about(sql)
+    const [left = [], right = []] = withoutMade([today.outcomes, candidate.outcomes], made)
+    const evidence = this.evidenceOf({
+      statement,
+      today: { ...today, outcomes: left },
+      candidate: { ...candidate, outcomes: right },
+    })
+    const trial = judged(evidence, sides, this.oracles)
+    totals.addEvidence(evidence)
+    const [found] = mismatchesOf(trial)
+    if (!found) {
+      for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+      return
+    }
+    if (found.mismatch.mismatch !== 'outcome' && isAboutServer(sql)) {
+      const ignored = [{ what: 'an answer', because: 'the statement asks a server about itself' }]
+      totals.addVerdict(found.oracle.name, { kind: 'agree', ignored })
+      if (!isRead(sql)) doubts.add('rows were chosen by what each server numbers by itself', [sql])
+      return
+    }
+    const form = this.formOf(`${found.mismatch.mismatch} ${skeleton(sql)}`)
+    const own = usesMade(text, made, left[0]) ? MADE : undefined
+    await this.settle({ trial, form, doubt: doubt ?? doubts.about(text) ?? own, copied: undefined })
+    // What reads these tables later may differ because of that.
+    if (!isRead(sql) && mayLeaveOtherRows(found.mismatch, evidence))
+      doubts.add('an earlier statement has changed something else there', [sql])
+  }
+
+  reportTable({
+    table,
+    sql,
+    production,
+    candidate,
+  }: Extract<TableComparison, { kind: 'different' }>): void {
+    const { sides, from, totals } = this.place
+    const evidence = this.evidenceOf({
+      statement: toStatement(sql),
+      today: { outcomes: [production], status: 'I' },
+      candidate: { outcomes: [{ ...production, rows: candidate.rows }], status: 'I' },
+    })
+    const trial = judged(evidence, sides, this.oracles)
+    this.findings.reportAsSeen(
+      trial,
+      from,
+      `at a quiet point; table ${table.name} has different contents after the same writes`,
+    )
+    for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+  }
+
+  /** Resolves when all differences were looked into. */
+  async end(): Promise<void> {
+    await this.working
+    await this.findings.end()
+  }
+
+  private get oracles() {
+    return this.place.investigation.oracles.filter(({ name }) => name === 'differential')
+  }
+
+  private evidenceOf({ statement, today, candidate }: BothAnswers): Evidence {
+    const record = (said: BothAnswers['today']): StepRecord => ({
+      ...{ stepIndex: 0, session: 'a', invokedNs: 0n, completedNs: 0n },
+      ...said,
+    })
+    return {
+      plan: planOfStatements([statement]),
+      reference: { target: this.place.today, records: [record(today)], state: [] },
+      subject: { target: this.place.sides.subject.facts, records: [record(candidate)], state: [] },
+    }
+  }
+
+  private formOf(name: string): Form {
+    const form = this.forms.get(name) ?? { count: 0 }
+    if (this.forms.size < FORMS_MAX) this.forms.set(name, form)
+    form.count += 1
+    return form
+  }
+
+  private async settle(difference: Difference): Promise<void> {
+    const { from } = this.place
+    const { form, trial } = difference
+    // The first may have come from the order of statements, and a later one from a fault. None is reported untried.
+    const isDue = difference.doubt === undefined || Number.isInteger(Math.log10(form.count))
+    if (form.id !== undefined) this.count(form)
+    else if (difference.doubt === undefined && this.findings.recognises(trial, from)) return
+    else if (form.meanwhile !== undefined) {
+      if (form.meanwhile.length < WAITING_MAX) form.meanwhile.push(difference)
+      else this.conclude(difference, 'too many others waited to be tried again')
+    } else if (!isDue) this.conclude(difference, 'it does not show with copies of the tables')
+    else if (this.waiting.length >= WAITING_MAX)
+      this.conclude(difference, 'too many others waited to be tried again')
+    else {
+      form.meanwhile = []
+      // Now, because the next statement may change the tables.
+      this.copying += 1
+      const copied = await this.caseOf(trial)
+      this.copying -= 1
+      this.waiting.push({ ...difference, copied })
+      this.working ??= this.work()
+    }
+  }
+
+  private count({ id }: Form): void {
+    if (id !== undefined && id !== ACCEPTED) this.place.log.again(id)
+  }
+
+  private excuse(because: string): void {
+    this.excused.set(because, (this.excused.get(because) ?? 0) + 1)
+    const ignored = [{ what: 'a difference', because }]
+    this.place.totals.addVerdict('differential', { kind: 'agree', ignored })
+  }
+
+  private async caseOf({ evidence }: Trial): Promise<CopiedCase | undefined> {
+    const { sides, tables, askCandidate } = this.place
+    const [step] = evidence.plan.steps
+    if (isAbsent(sides.reference.facts) || step?.kind !== 'statement') return undefined
+    const isDuckDB = sides.subject.facts.duckdb !== undefined
+    return caseWithTables(step.statement, await tables(), { ask: askCandidate, isDuckDB })
+  }
+
+  private async work(): Promise<void> {
+    for (let next = this.waiting[0]; next; next = this.waiting[0]) {
+      await this.lookInto(next)
+      const { form } = next
+      for (const other of form.meanwhile ?? []) {
+        if (form.id === undefined)
+          this.conclude(other, 'it does not show with copies of the tables')
+        else this.count(form)
+      }
+      form.meanwhile = undefined
+      this.waiting.shift()
+    }
+    this.working = undefined
+  }
+
+  /** What does not show again counts, unless the candidate may have had other rows. */
+  private conclude(difference: Difference, because: string): void {
+    if (difference.doubt === undefined) this.reportSeen(difference, because)
+    else this.excuse(difference.doubt)
+  }
+
+  private async lookInto(difference: Difference): Promise<void> {
+    const { copied, doubt, form } = difference
+    const { anonymise, investigation } = this.place
+    if (investigation.signal.aborted) return this.conclude(difference, 'the time was over')
+    const isShown =
+      copied &&
+      ((await this.shows(anonymise(copied.plan), form, false)) ||
+        (await this.shows(copied.plan, form, true)))
+    if (isShown) return
+    const again =
+      copied?.isWhole && doubt === undefined ? await this.trialOf(copied.plan) : undefined
+    const right = again?.evidence.reference.target.name
+    this.conclude(
+      difference,
+      again && this.isExplainedByTables(difference, again)
+        ? `${right} returns the candidate's result for the candidate's tables: compare the column types, triggers and rows of the two servers`
+        : 'it does not show with copies of the tables',
+    )
+  }
+
+  private trialOf(plan: Plan): Promise<Trial | undefined> {
+    const { sides, investigation } = this.place
+    return unlessCutShort(() => tryPlan(plan, sides, this.oracles, investigation.settings))
+  }
+
+  /** Runs a case. Where it shows a difference, that is looked into, and its finding is that of the form. */
+  private async shows(plan: Plan, form: Form, isPrivate: boolean): Promise<boolean> {
+    const { from, privacy } = this.place
+    const trial = await this.trialOf(plan)
+    if (!trial || mismatchesOf(trial).length === 0) return false
+    privacy.isPrivate = isPrivate
+    this.shownId = undefined
+    await unlessCutShort(async () => {
+      await this.findings.consider(trial, from)
+      while (await this.findings.next());
+    })
+    privacy.isPrivate = true
+    form.id = this.shownId
+    if (form.id === undefined) return false
+    this.count(form)
+    return true
+  }
+
+  /** Whether what is right there, with the same rows, is what the candidate has said. */
+  private isExplainedByTables({ trial }: Difference, again: Trial): boolean {
+    const right = again.evidence.reference
+    const last = right.records.at(-1)
+    if (!last) return false
+    const evidence = {
+      ...trial.evidence,
+      reference: { ...right, records: [{ ...last, stepIndex: 0 }] },
+    }
+    return mismatchesOf(judged(evidence, this.place.sides, this.oracles)).length === 0
+  }
+
+  private reportSeen({ trial }: Difference, because: string): void {
+    const { from, totals } = this.place
+    // Another form may have shown the same while this one waited.
+    if (this.findings.recognises(trial, from)) return
+    const observed = `between an application and its server; ${because}`
+    this.findings.reportAsSeen(trial, from, observed)
+    for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+  }
+}

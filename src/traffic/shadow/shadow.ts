@@ -1,0 +1,410 @@
+import type { Outcome, TransactionStatus } from '../../model/outcome.js'
+import type { TrafficEvent, TrafficPlace } from '../stream/format.js'
+import { readTraffic } from '../stream/reader.js'
+import { Candidate, type CandidateOptions, LOST } from './candidate.js'
+import type { CandidateAnswer } from './candidate-session.js'
+import { Capture, type Captured } from './capture.js'
+import {
+  changesNoTable,
+  type Exchange,
+  namesSomething,
+  onlyReads,
+  preparationIn,
+} from './exchange.js'
+import { Order } from './order.js'
+import { Overlaps } from './overlaps.js'
+import { RACED, type Races } from './races.js'
+import { readOr } from './read-exchange.js'
+import {
+  hasConflict,
+  hasFailed,
+  isBrokenOff,
+  isSameAnswer,
+  lacksReferredRow,
+} from './same-answer.js'
+import { ShadowFindings, type ShadowPlace } from './shadow-findings.js'
+import { ShadowedSession } from './shadowed-session.js'
+import type { Speeds } from './speeds.js'
+import { TableTracker, type TrackerOptions } from './table-tracker.js'
+import type { WriteGuard } from './write-guard.js'
+
+export interface ShadowOptions extends ShadowPlace, TrackerOptions, Omit<CandidateOptions, 'over'> {
+  readonly traffic: TrafficPlace
+  /** Aborted when nothing more is written to the traffic. */
+  readonly disconnected: AbortSignal
+  readonly guard: WriteGuard
+  readonly speeds: Speeds
+  /** Only reads are sent, because somebody else keeps the data of the candidate up to date. */
+  readonly isReadOnly: boolean
+  /** The part of the sessions whose reads are compared, from 0 to 1. */
+  readonly sample: number
+  /** The clock of the traffic. */
+  readonly nowUs: () => number
+  /** Prints a sentence immediately. */
+  readonly warn: (sentence: string) => void
+  readonly tell: (statements: number) => void
+}
+
+/** What a comparison has left unverified. */
+export interface ShadowResult {
+  /** By reason: the number of results that differed and were excused. */
+  readonly excused: ReadonlyMap<string, number>
+  /** By reason: the number of statements that the write guard blocked, or that an unavailable candidate never received. */
+  readonly missed: ReadonlyMap<string, number>
+  /** Undefined if table contents were not compared. */
+  readonly tables:
+    | {
+        readonly written: number
+        readonly unverified: readonly string[]
+        readonly hasExcusedDifference: boolean
+      }
+    | undefined
+}
+
+/** From this delay on, reads are left out until the candidate has caught up. */
+const BEHIND_US_MAX = 60_000_000
+const BESIDE_US = 1_000_000
+const TOO_FAR = 'the candidate was too far behind, and sessions were left out'
+const BROKEN_OFF = "today's server broke it off: cancelled, locked, full or stopped"
+const UNANSWERED = 'a connection ended before production answered'
+const ENDED = 'the comparison was ended before the candidate came to it'
+const UNLOCKS = /\brollback\b|_unlock/i
+const TOO_LARGE = 'the request is larger than 64 MiB, and was not sent'
+
+/** Sends to the candidate what applications send to today's server, and compares the answers. */
+export class Shadow {
+  private readonly sessions = new Map<number, ShadowedSession>()
+  private readonly order: Order
+  private readonly findings: ShadowFindings
+  private readonly candidate: Candidate
+  private readonly overlaps = new Overlaps()
+  private readonly tables: TableTracker
+  private readonly missed = new Map<string, number>()
+  /** Sessions whose traffic is missing at present. They may write to any table. */
+  private readonly unfollowed = new Set<number>()
+  /** After the stop, traffic is read only to validate the final table scan. */
+  private isStopped = false
+  private at = 0
+  private isBehind = false
+
+  constructor(private readonly options: ShadowOptions) {
+    this.order = new Order(
+      options.nowMs,
+      () => (this.candidate.isAway || this.findings.copying > 0) && !this.isOver,
+    )
+    this.findings = new ShadowFindings(options)
+    this.tables = new TableTracker(options, this.findings)
+    this.candidate = new Candidate({ ...options, over: options.investigation.signal })
+  }
+
+  private get isOver(): boolean {
+    return this.options.investigation.signal.aborted || this.candidate.isGivenUp
+  }
+
+  /** Resolves when the traffic has ended and all of it was compared. */
+  async run(): Promise<ShadowResult> {
+    const { totals, traffic, disconnected, tell } = this.options
+    const { quietPoints } = this.tables
+    await this.tables.loadCatalog()
+    for await (const events of readTraffic(traffic, disconnected)) {
+      if (this.order.isIdle && quietPoints?.isDue) await this.scanTables()
+      for (const event of events) {
+        if (event.kind === 'stop') await this.stop()
+        else if (event.kind === 'open' && !this.isStopped) await this.admit(this.open(event))
+        else this.see(event)
+      }
+      if (this.isStopped && !quietPoints?.isPending) break
+      await this.order.room()
+      tell(totals.statements)
+    }
+    await this.order.room(true)
+    await this.findings.end()
+    for (const session of this.sessions.values()) session.drop()
+    const tables = quietPoints && {
+      written: quietPoints.verified.size,
+      unverified: quietPoints.unverified,
+      hasExcusedDifference: this.tables.excused.size > 0,
+    }
+    return { excused: this.findings.excused, missed: this.missed, tables }
+  }
+
+  private async stop(): Promise<void> {
+    for (const [id, session] of this.sessions) this.inTurn(id, async () => session.drop())
+    this.isStopped = true
+    await this.order.room(true)
+    await this.scanTables()
+  }
+
+  private async scanTables(): Promise<void> {
+    if (this.isOver || this.unfollowed.size > 0) return
+    await this.tables.quietPoints?.start(this.overlaps.unanswered, this.isStopped)
+  }
+
+  private open({ session: id, bytes }: TrafficEvent): ShadowedSession {
+    const session = new ShadowedSession(bytes, new Capture(this.overlaps))
+    this.sessions.set(id, session)
+    return session
+  }
+
+  /** Only the first session of a database waits for a proof. */
+  private async admit(session: ShadowedSession): Promise<void> {
+    session.objection ??= await this.options.guard.findObjection(session)
+  }
+
+  private see(event: TrafficEvent): void {
+    const { kind, session: id, bytes } = event
+    this.at += 1
+    if (kind === 'tick') this.tables.confirmScan(BigInt(bytes.toString()))
+    const session = kind === 'open' ? this.open(event) : this.sessions.get(id)
+    if (!session) return
+    const begun = kind === 'client' && session.capture.client(event, this.at)
+    if (begun) this.tables.quietPoints?.observe(begun)
+    const captured = kind === 'server' && session.capture.server(event, this.at)
+    if (captured && !this.isStopped) this.enqueue(session, captured)
+    if (kind === 'again' || kind === 'closed') {
+      const leftOut = Number(bytes.toString())
+      if (leftOut > 0) this.options.totals.skip(TOO_FAR, leftOut)
+      this.unfollowed.delete(id)
+    }
+    if (kind === 'gap') {
+      this.unfollowed.add(id)
+      this.tables.quietPoints?.discard()
+    }
+    if (kind === 'gap' || kind === 'closed') this.leave(session, event)
+  }
+
+  private inTurn(session: number, act: () => Promise<void>): void {
+    const place = { sentAt: this.at, answeredAt: this.at }
+    if (!this.isStopped) this.order.push({ session, ...place, onlyReads: true, run: act })
+  }
+
+  private leave(session: ShadowedSession, { kind, session: id }: TrafficEvent): void {
+    const unanswered = session.capture.abandon()
+    if (kind === 'closed') this.sessions.delete(id)
+    this.inTurn(id, async () => {
+      if (kind === 'gap') this.options.doubts.add(TOO_FAR)
+      this.tables.noteMissed(unanswered, UNANSWERED)
+      session.drop()
+      session.endTransaction()
+    })
+  }
+
+  private enqueue(session: ShadowedSession, captured: Captured): void {
+    const { exchange, operation } = captured
+    const { sentAt, answeredAt, request, answer, before, after, texts } = exchange
+    this.order.push({
+      ...{ session: exchange.session, sentAt, answeredAt, onlyReads: onlyReads(exchange) },
+      unlocks: (before !== 'I' && after !== 'T') || texts.some((sql) => UNLOCKS.test(sql)),
+      bytes: request.length + (answer?.length ?? 0),
+      run: async () => {
+        this.overlaps.startReplay(operation)
+        await this.admit(session)
+        if (session.objection === undefined) await this.execute(session, captured)
+        else this.block(session, captured, session.objection)
+        this.overlaps.finish(operation)
+      },
+    })
+  }
+
+  private miss(because: string, { texts }: Exchange): void {
+    this.missed.set(because, (this.missed.get(because) ?? 0) + texts.length)
+    this.options.totals.skip(because, texts.length)
+  }
+
+  private block(
+    session: ShadowedSession,
+    { exchange, operation }: Captured,
+    objection: string,
+  ): void {
+    if (!this.missed.has(objection)) this.options.warn(objection)
+    this.miss(objection, exchange)
+    this.tables.noteMissed(operation.activity.commits, 'a session that wrote it was not replayed')
+    session.drop()
+  }
+
+  private async execute(
+    session: ShadowedSession,
+    { exchange, operation, isTruncated }: Captured,
+  ): Promise<void> {
+    const { executions } = operation.activity
+    const left = isTruncated ? TOO_LARGE : this.whyLeftOut(exchange)
+    if (left === undefined) {
+      const said = await this.candidate.ask(session, exchange)
+      this.overlaps.finish(operation)
+      const races = this.tables.findRaces(operation, session.snapshots)
+      const findExcuse = () =>
+        this.findExcuse(session, exchange, { said, races }) ?? this.tables.findDoubt(executions)
+      await this.compare(session, exchange, { said, findExcuse })
+      await this.tables.noteReplayed(operation, races)
+      session.noteSnapshot(operation)
+      session.remember(exchange)
+      session.memory.add(exchange)
+    } else {
+      if (left === ENDED) this.miss(left, exchange)
+      else this.options.totals.skip(left, exchange.texts.length)
+      if (isTruncated || onlyReads(exchange)) this.tables.noteMissed(executions, left)
+      if (!isTruncated) await this.prepare(session, exchange)
+    }
+    if (this.isOver) session.drop()
+    else await this.keepUp(session, exchange)
+  }
+
+  /** What is left out may have prepared a statement that a later request uses. */
+  private async prepare(session: ShadowedSession, { request, answer }: Exchange): Promise<void> {
+    const preparation = preparationIn(request)
+    if (!preparation || !answer) return
+    session.memory.keep(preparation)
+    for (const reader of [session.today, session.candidate]) reader.prepares(request, answer)
+    await session.connection?.ask(preparation, this.options.timeoutMs)
+  }
+
+  /** The transaction on the candidate has to end as that of today's server. */
+  private async keepUp(session: ShadowedSession, exchange: Exchange): Promise<void> {
+    const { after } = exchange
+    if (after === 'I') {
+      session.endTransaction()
+      session.apart = undefined
+      // What today's server has ended must not stay open.
+      if (session.connection && session.connection.status !== 'I') session.drop()
+      return
+    }
+    if (after === 'E' && session.connection?.status === 'T')
+      await this.candidate.fail(session, exchange)
+    const status = session.connection?.status
+    if (status !== after) this.setApart(session, status)
+  }
+
+  private whyLeftOut(exchange: Exchange): string | undefined {
+    const { isReadOnly, sample, doubts } = this.options
+    if (this.isOver) return ENDED
+    if (isBrokenOff(exchange.answer ?? NOTHING)) {
+      // Several may have been committed one by one.
+      if (exchange.texts.length > 1) doubts.add(BROKEN_OFF, exchange.texts)
+      return BROKEN_OFF
+    }
+    if (!onlyReads(exchange)) {
+      if (!isReadOnly || changesNoTable(exchange)) return undefined
+      doubts.add('it was changed after the candidate was copied', exchange.texts)
+      return 'it is no read'
+    }
+    if (exchange.before !== 'I') return undefined
+    const behindUs = this.options.nowUs() - exchange.answeredUs
+    this.isBehind = behindUs > (this.isBehind ? BESIDE_US : BEHIND_US_MAX)
+    if (this.isBehind)
+      return 'the candidate was a minute behind, and only changes were sent until it had caught up'
+    return isSampled(exchange.session, sample) ? undefined : 'its session is not in the sample'
+  }
+
+  private setApart(session: ShadowedSession, status: TransactionStatus | undefined): void {
+    const because = `a transaction went another way there${status ? '' : ', where the connection was lost'}`
+    if (session.apart !== undefined) return
+    session.apart = because
+    // What was done there before is lost with it.
+    const texts = session.transaction.flatMap((one) => one.texts)
+    this.options.doubts.add(because, texts)
+  }
+
+  private async compare(
+    session: ShadowedSession,
+    exchange: Exchange,
+    { said, findExcuse }: { said: CandidateAnswer; findExcuse: () => string | undefined },
+  ): Promise<void> {
+    const { totals, speeds } = this.options
+    const { request, answer, texts } = exchange
+    if (this.isOver) {
+      this.miss(ENDED, exchange)
+      return
+    }
+    if (answer === undefined || (said.kind === 'answered' && said.bytes.length === 0)) {
+      totals.skip('its answer is larger than 64 MiB')
+      return
+    }
+    if (session.apart !== undefined) {
+      this.options.doubts.add(session.apart, texts)
+      totals.skip(session.apart, texts.length)
+      return
+    }
+    if (said.kind === 'answered') {
+      if (namesSomething(request)) {
+        session.today.prepares(request, answer)
+        session.candidate.prepares(request, said.bytes)
+      }
+      if (isSameAnswer(answer, said.bytes) && !hasFailed(answer)) {
+        const [sql] = texts
+        // A change may have waited for a lock.
+        if (texts.length === 1 && sql !== undefined && onlyReads(exchange))
+          speeds.add(sql, exchange.tookUs, said.tookUs)
+        totals.agreed(texts.length)
+        return
+      }
+    }
+    await this.read(session, exchange, said, findExcuse())
+    // One server has kept the transaction, and the other has not.
+    if (
+      exchange.after === 'I' &&
+      said.kind === 'answered' &&
+      hasFailed(said.bytes) !== hasFailed(answer)
+    )
+      this.setApart(session, 'I')
+  }
+
+  private findExcuse(
+    session: ShadowedSession,
+    exchange: Exchange,
+    { said, races }: { said: CandidateAnswer; races: Races },
+  ): string | undefined {
+    const { doubts } = this.options
+    const answers = [exchange.answer ?? NOTHING, said.kind === 'answered' ? said.bytes : NOTHING]
+    const isConflict = said.kind === 'late' || answers.some(hasConflict)
+    if (races.explainsResult() || (isConflict && races.isContended)) return RACED
+    if (said.kind === 'lost' && !onlyReads(exchange)) return LOST
+    // The row that it refers to may be one that the candidate has missed.
+    if (answers.some(lacksReferredRow)) return doubts.any
+    // The end of a transaction names no table.
+    if (!exchange.texts.some((sql) => /^\s*(?:commit|end)\b/i.test(sql))) return undefined
+    return session.transaction
+      .flatMap(({ texts }) => texts.map((sql) => doubts.about(sql)))
+      .find(Boolean)
+  }
+
+  private async read(
+    session: ShadowedSession,
+    { request, answer = NOTHING, after }: Exchange,
+    said: CandidateAnswer,
+    doubt: string | undefined,
+  ): Promise<void> {
+    const today = readOr(session.today, request, answer)
+    if (!('asked' in today)) {
+      this.options.totals.skip(
+        "its statement was prepared while its session was left out, or today's answer cannot be read",
+      )
+      return
+    }
+    const other =
+      said.kind === 'answered' ? readOr(session.candidate, request, said.bytes) : lost(said)
+    for (const [at, { statement, outcomes }] of today.asked.entries()) {
+      const theirs = 'asked' in other ? (other.asked[at]?.outcomes ?? []) : [other]
+      if (outcomes.length + theirs.length === 0) continue
+      await this.findings.judge(
+        {
+          statement,
+          today: { outcomes, status: after },
+          candidate: { outcomes: theirs, status: 'asked' in other ? other.status : undefined },
+        },
+        doubt,
+      )
+      if (!('asked' in other)) return
+    }
+  }
+}
+
+const NOTHING = Buffer.alloc(0)
+
+function lost({ kind, detail }: Extract<CandidateAnswer, { detail: string }>): Outcome {
+  return { kind: 'unknown', reason: kind === 'late' ? 'timeout' : 'connection-lost', detail }
+}
+
+/** Sessions are spread evenly, whatever their number. */
+function isSampled(session: number, sample: number): boolean {
+  return (session * 0.618_033_988_75) % 1 < sample
+}

@@ -1,0 +1,59 @@
+import type { TransactionStatus } from '../../model/outcome.js'
+import { MessageScanner } from '../proxy/message-scanner.js'
+
+const nothing = () => 0
+
+/**
+ * Follows the messages of a connection, and knows when neither side owes the other anything. The client may send everything before the
+ * server answers.
+ */
+export class Talk {
+  /** Of the last ReadyForQuery. */
+  status: TransactionStatus = 'I'
+  private readonly fromClient = new MessageScanner(nothing)
+  private readonly fromServer = new MessageScanner((type) => (type === 'Z' ? 1 : 0))
+  /** What the server still has to answer: Q for a query, S for a Sync; c is the end of the data of a COPY. */
+  private owed = ''
+  /** There were messages that no Sync has followed yet. */
+  private isOpen = false
+  /** The server takes the data of a COPY, and ignores each Sync. */
+  private isCopying = false
+
+  get isAtRest(): boolean {
+    return !this.isOpen && !/[QS]/.test(this.owed)
+  }
+
+  client(bytes: Buffer): void {
+    this.fromClient.push(bytes, ({ type }) => this.asked(type))
+  }
+
+  server(bytes: Buffer): void {
+    this.fromServer.push(bytes, ({ type, body }) => {
+      if (type === 'G') this.copies()
+      else if (type === 'Z') {
+        this.owed = this.owed.replace(/^c*[QS]/, '')
+        this.status = String.fromCharCode(body[0] ?? 0) as TransactionStatus
+      }
+    })
+  }
+
+  private asked(type: string): void {
+    if (type === 'Q' || type === 'F') this.owed += 'Q'
+    else if (type === 'c' || type === 'f') {
+      if (!this.isCopying) this.owed += 'c'
+      this.isCopying = false
+    } else if (type === 'S') {
+      if (!this.isCopying) this.owed += 'S'
+      this.isOpen = false
+    } else if ('PBDECH'.includes(type)) this.isOpen = true
+  }
+
+  /** Each Sync that was sent before the data is without an answer. */
+  private copies(): void {
+    const end = this.owed.indexOf('c')
+    const before = end < 0 ? this.owed : this.owed.slice(0, end)
+    const behind = end < 0 ? '' : this.owed.slice(end + 1)
+    this.owed = `${before.startsWith('Q') ? 'Q' : ''}${behind}`
+    this.isCopying = end < 0
+  }
+}

@@ -1,0 +1,91 @@
+import { MessageScanner } from '../proxy/message-scanner.js'
+import type { Onlooker } from '../proxy/session-proxy.js'
+import { isReplication } from '../proxy/startup.js'
+import type { TrafficWriter } from './writer.js'
+
+/** ReadyForQuery outside of a transaction. It is the last message of an answer. */
+const AT_REST = Buffer.from([0x5a, 0, 0, 0, 5, 0x49])
+
+/**
+ * Writes what happens in one session, from the end of its login on: passwords stay out of it. While there is no room, the session is left
+ * out, until it rests and there is room again. So it is where another writer takes the place of the first one.
+ */
+export class FollowedSession implements Onlooker {
+  key: string | undefined
+  private state: 'login' | 'followed' | 'left-out' | 'over' = 'login'
+  private isAtRest = false
+  /** How many requests were answered meanwhile. */
+  private leftOut = 0
+  private readonly login = new MessageScanner((type) => (type === 'K' ? 1024 : 0))
+  private writer: TrafficWriter | undefined
+
+  constructor(
+    private readonly present: () => TrafficWriter,
+    private readonly session: number,
+    private readonly startup: Readonly<Record<string, string>>,
+  ) {
+    if (isReplication(startup)) this.state = 'over'
+  }
+
+  private get traffic(): TrafficWriter {
+    const writer = this.present()
+    if (writer === this.writer) return writer
+    writer.add('open', this.session, Buffer.from(JSON.stringify(this.startup)))
+    if (this.writer && this.state === 'followed') this.state = 'left-out'
+    this.writer = writer
+    return writer
+  }
+
+  client(bytes: Buffer): void {
+    if (this.state === 'left-out' && this.isAtRest && !this.traffic.isFull) {
+      this.state = 'followed'
+      this.tellLeftOut('again')
+    }
+    this.isAtRest = false
+    this.add('client', bytes)
+  }
+
+  server(bytes: Buffer): void {
+    const end = bytes.subarray(-AT_REST.length)
+    this.isAtRest = end.equals(AT_REST)
+    if (this.state === 'left-out' && end.subarray(0, -1).equals(AT_REST.subarray(0, -1)))
+      this.leftOut += 1
+    if (this.state === 'login') this.loggingIn(bytes)
+    else this.add('server', bytes)
+  }
+
+  cancelled(): void {}
+
+  closed(): void {
+    if (this.state !== 'over' && this.state !== 'login') this.tellLeftOut('closed')
+    this.state = 'over'
+  }
+
+  private tellLeftOut(kind: 'again' | 'closed'): void {
+    this.traffic.add(kind, this.session, Buffer.from(`${this.leftOut}`))
+    this.leftOut = 0
+  }
+
+  private loggingIn(bytes: Buffer): void {
+    try {
+      this.login.push(bytes, ({ type, body }) => {
+        if (type === 'K') this.key = body.toString('hex')
+        if (type === 'Z') this.state = 'followed'
+      })
+    } catch {
+      // These are no messages. The client says so, too.
+      this.closed()
+    }
+  }
+
+  private add(kind: 'client' | 'server', bytes: Buffer): void {
+    // A session exists for the reader only after a successful login.
+    if (this.state === 'login' || this.state === 'over') return
+    const { traffic } = this
+    if (this.state !== 'followed') return
+    if (traffic.isFull) {
+      this.state = 'left-out'
+      traffic.add('gap', this.session)
+    } else traffic.add(kind, this.session, bytes)
+  }
+}

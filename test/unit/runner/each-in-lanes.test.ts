@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { eachInLanes } from '../../../src/runner/each-in-lanes.js'
+
+async function begun(lastItem?: number): Promise<readonly number[]> {
+  const done: number[] = []
+  const further = [[5, 6], [7]]
+  const stop = new AbortController()
+  const lanes = { lanes: ['a', 'b'], signal: stop.signal, more: () => further.shift() ?? [] }
+  await eachInLanes([1, 2, 3, 4], lanes, async (item) => {
+    done.push(item)
+    if (item === lastItem) stop.abort()
+  })
+  return done
+}
+
+test('free lanes ask for more until there is nothing', async () => {
+  expect(await begun()).toEqual([1, 2, 3, 4, 5, 6, 7])
+})
+
+test('nothing begins once the signal is aborted', async () => {
+  expect(await begun(3)).toEqual([1, 2, 3])
+})

@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest'
+import type { ClientEvent } from '../../../../src/model/client.js'
+import type { Outcome, Unknown } from '../../../../src/model/outcome.js'
+import { statement } from '../../../../src/model/statement.js'
+import type { EventBody } from '../../../../src/report/events.js'
+import { WaitRecorder } from '../../../../src/runner/events/wait-recorder.js'
+
+const DONE: Outcome = { kind: 'done', affected: undefined }
+const SILENT: Unknown = { kind: 'unknown', reason: 'timeout', detail: 'no answer in 30000 ms' }
+const CLOSED: Unknown = { kind: 'unknown', reason: 'connection-lost', detail: 'it was closed' }
+const CUT: Unknown = { ...SILENT, detail: 'the time was over', isCut: true }
+
+/** Sessions that connect one after the other. Then each waits for the answer to a statement. */
+function silenceAfter(answers: readonly Outcome[]): readonly string[] {
+  return incidentsOf([
+    ...answers.map((_, at): ClientEvent => {
+      const [invokedNs, completedNs] = [BigInt(at), BigInt(at + 1)]
+      return { kind: 'connection', session: `s${at}`, invokedNs, completedNs, outcome: DONE }
+    }),
+    ...answers.map((outcome, at): ClientEvent => {
+      const [invokedNs, completedNs] = [BigInt(100 + at), BigInt(200 + at)]
+      const asked = { statement: statement('SELECT 1'), invokedNs, completedNs, status: undefined }
+      return { kind: 'statement', session: `s${at}`, ...asked, outcomes: [outcome] }
+    }),
+  ])
+}
+
+/** The incidents that are reported for groups of clients, one group after the other. */
+function incidentsOf(...groups: readonly (readonly ClientEvent[])[]): readonly string[] {
+  const reported: EventBody[] = []
+  const recorder = new WaitRecorder((event) => reported.push(event), 'subject')
+  const ownLoad = { pauses: [], memoryBytesMax: 0 }
+  for (const [at, events] of groups.entries()) {
+    recorder.record({ workload: 'storm', seed: '1', index: 0 }, { at, events, ownLoad })
+  }
+  return reported.flatMap((event) => (event.type === 'incident' ? [event.detail] : []))
+}
+
+test.each([
+  { who: 'answers everybody', answers: [DONE, DONE], reported: [] },
+  { who: 'answers nobody', answers: [SILENT, SILENT], reported: [SILENT.detail] },
+  { who: 'closes the connections of two statements', answers: [CLOSED, CLOSED], reported: [] },
+  { who: 'had no time to answer', answers: [CUT, CUT], reported: [] },
+  { who: 'stops one statement when the time is over', answers: [SILENT, CUT], reported: [] },
+  {
+    who: 'answers nobody, and a login is cut',
+    answers: [SILENT, { ...CUT, isSent: false } as const],
+    reported: [SILENT.detail],
+  },
+])('an endpoint that $who', ({ answers, reported }) => {
+  const where = 'in storm #0 it stopped answering anybody: '
+  expect(silenceAfter(answers)).toEqual(reported.map((detail) => `${where}${detail}`))
+})
+
+test('an endpoint that was full, and one of whose servers was away', () => {
+  const full = { errorClass: 'other', sqlstate: '53300', message: 'too many clients' } as const
+  const away = 'Nothing listens on 10.0.0.2:5432'
+  const answers: readonly Outcome[] = [
+    DONE,
+    { kind: 'error', ...full },
+    { kind: 'error', ...full },
+    { kind: 'unknown', reason: 'connection-lost', detail: away, isSent: false },
+    DONE,
+  ]
+  const events = answers.map((outcome, at): ClientEvent => {
+    const [invokedNs, completedNs] = [BigInt(at), BigInt(at + 1)]
+    return { kind: 'connection', session: `s${at}`, invokedNs, completedNs, outcome }
+  })
+  expect(incidentsOf(events)).toEqual([
+    `in storm #0 3 of 5 connections were not opened, so there were fewer than 5 sessions at once: 53300: too many clients; ${away}`,
+  ])
+})
+
+test('a few sessions before the storm do not hide that the storm was refused', () => {
+  const full: Outcome = { kind: 'error', errorClass: 'other', sqlstate: '53300', message: 'full' }
+  const connections = (count: number) =>
+    Array.from({ length: count }, (_, at): ClientEvent => {
+      const [invokedNs, completedNs] = [BigInt(at), BigInt(at + 1)]
+      const outcome = at === 0 ? DONE : full
+      return { kind: 'connection', session: `s${at}`, invokedNs, completedNs, outcome }
+    })
+  const refusals = (refused: string) => expect.stringContaining(`in storm #0 ${refused}`)
+  expect(incidentsOf(connections(2), connections(9), connections(9), connections(2))).toEqual([
+    refusals('1 of 2 connections'),
+    refusals('8 of 9 connections'),
+  ])
+})

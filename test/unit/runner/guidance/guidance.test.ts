@@ -1,0 +1,134 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { parseCase } from '../../../../src/cases/case-file.js'
+import { planOf } from '../../../../src/generate/sample.js'
+import { statementsOf } from '../../../../src/model/plan.js'
+import type { Workload } from '../../../../src/model/workload.js'
+import {
+  type Guidance,
+  NO_GUIDANCE,
+  printGuidance,
+  readGuidance,
+} from '../../../../src/runner/guidance/guidance-file.js'
+import { Learned } from '../../../../src/runner/guidance/learned.js'
+import { operatorsOf } from '../../../../src/runner/guidance/query-plans.js'
+import { weighing, wordsOf } from '../../../../src/runner/guidance/weights.js'
+import { duckdb } from '../../../../src/targets/profile/duckdb.js'
+import { tryPlan } from '../../../../src/trial/trial.js'
+import { queries } from '../../../../workloads/queries/queries.js'
+import { twoDuckDBs } from '../two-duckdbs.js'
+
+const duckdbs = twoDuckDBs('guidance')
+const folder = mkdtempSync(join(tmpdir(), 'goldeneye-guidance-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+const LEARNED: Guidance = {
+  weights: { PIVOT: 2 },
+  words: { SELECT: [1000, 0, 100], ASOF: [100, 0, 40], abs: [100, 100, 0], ABS: [100, 0, 0] },
+  plans: ['0123456789'],
+  features: ['queries: cte'],
+  errors: ['binder'],
+}
+
+test('words are keywords, types and functions, and no names', () => {
+  const sql = 'SELECT a.k AS x0, lower(s)::VARCHAR FROM t1 AS a WHERE "Sum"(1) > 2'
+  expect([...wordsOf(sql)]).toEqual(['SELECT', 'AS', 'lower', 'VARCHAR', 'FROM', 'WHERE'])
+})
+
+test('what was written is read again', () => {
+  const path = join(folder, 'guidance.json')
+  writeFileSync(path, printGuidance(LEARNED))
+  expect(readGuidance(path)).toMatchObject(LEARNED)
+})
+
+test.each([
+  ['{}', /is no guidance of goldeneye: it begins with "goldeneye": "guidance 1"/],
+  ['', /is empty/],
+  ['{"goldeneye": "guidance 1",\n "weights" {"PIVOT": 3}}', /is no JSON \(line 2\)/],
+  ['{"goldeneye": "guidance 1", "weigths": {}}', /guidance file: Unrecognized key: "weigths"/],
+  ['{"goldeneye": "guidance 1", "weights": {"PIVOT": "often"}}', /weights.PIVOT/],
+])('%s is refused', (text, message) => {
+  const path = join(folder, 'broken.json')
+  writeFileSync(path, text)
+  expect(() => readGuidance(path)).toThrow(message)
+})
+
+test('a file that a person has edited may have comments and a last comma', () => {
+  const path = join(folder, 'edited.json')
+  writeFileSync(path, '{"goldeneye": "guidance 1",\n // mine\n "weights": {"PIVOT": 3,},}')
+  expect(readGuidance(path)).toMatchObject({ ...NO_GUIDANCE, weights: { PIVOT: 3 } })
+})
+
+test('a statement is wanted for new query plans, less for what fails, and as the user says', () => {
+  const wanted = weighing(LEARNED)
+  const usual = wanted('SELECT x')
+  expect(wanted('SELECT ASOF')).toBeGreaterThan(usual)
+  expect(wanted('SELECT never_tried(x)')).toBeGreaterThan(usual)
+  expect(wanted('SELECT abs(x)')).toBeLessThan(usual / 10)
+  expect(weighing({ ...NO_GUIDANCE, weights: { PIVOT: 0 } })('PIVOT t')).toBe(0)
+  expect(weighing(NO_GUIDANCE)('SELECT x')).toBe(1)
+})
+
+test('a guided workload gives the same plan again, and another one than without guidance', () => {
+  const context = { supports: () => true, maxSteps: 80 }
+  const guided = {
+    ...context,
+    wanted: weighing({ ...NO_GUIDANCE, weights: { PIVOT: 0, ASOF: 9 } }),
+  }
+  const texts = (of: typeof context) => statementsOf(planOf(queries, of, 1n)).map(({ sql }) => sql)
+  expect(texts({ ...guided })).toEqual(texts({ ...guided }))
+  expect(texts(guided)).not.toEqual(texts(context))
+  expect(texts(guided).filter((sql) => /\bPIVOT\b/.test(sql))).toEqual([])
+})
+
+test('no view, macro or change has a word whose weight is 0', () => {
+  const context = {
+    supports: () => true,
+    maxSteps: 80,
+    wanted: weighing({ ...NO_GUIDANCE, weights: { abs: 0, ASOF: 0 } }),
+  }
+  const texts = Array.from({ length: 30 }, (_, seed) => planOf(queries, context, BigInt(seed)))
+    .flatMap(statementsOf)
+    .map(({ sql }) => sql)
+  expect(texts.some((sql) => sql.startsWith('CREATE VIEW'))).toBe(true)
+  expect(texts.filter((sql) => /\babs\(|\bASOF\b/.test(sql))).toEqual([])
+})
+
+test('a run learns which plans, features and errors it has reached, and names the rest', async () => {
+  const learned = new Learned({ ...NO_GUIDANCE, weights: { SELECT: 2, select: 3, ln: 0 } })
+  const { reference, honest, settings } = duckdbs
+  const sides = learned.asking({ reference, subject: honest, profile: duckdb })
+  const text = `-- goldeneye case 1
+-- features: one
+CREATE TABLE t (a INTEGER);
+SELECT abs(a) FROM t;
+SELECT abs(a) + 1 FROM t;
+SELECT sqrt(a, a) FROM t;
+`
+  const { evidence } = await tryPlan(parseCase(text, 'a.sql').plan, sides, [], settings)
+  learned.see('w', evidence)
+  const { words, plans, features, errors } = learned.guidance
+  expect(words).toMatchObject({ SELECT: [3, 1, 1], abs: [2, 0, 1], sqrt: [1, 1, 0] })
+  expect(plans).toHaveLength(1)
+  expect({ features, errors }).toEqual({ features: ['w: one'], errors: ['binder'] })
+  const workload = { name: 'w', features: ['one', 'two'], functions: () => ['abs', 'sqrt', 'ln'] }
+  expect(learned.event([workload as unknown as Workload])).toEqual({
+    type: 'coverage',
+    plans: 1,
+    newPlans: 1,
+    never: [
+      { what: 'features', of: 2, names: ['w: two'] },
+      { what: 'functions', of: 3, names: ['sqrt', 'ln'] },
+      { what: 'words with a weight', of: 2, names: ['select (write SELECT)'] },
+    ],
+  })
+})
+
+test('a query plan is known by its operators', () => {
+  const scan = { name: 'SEQ_SCAN', children: [], extra_info: { Table: 't' } }
+  const join = { name: 'HASH_JOIN', children: [scan, scan], extra_info: { 'Join Type': 'LEFT' } }
+  expect(operatorsOf(JSON.stringify([join]))).toBe('HASH_JOIN LEFT(SEQ_SCAN(),SEQ_SCAN())')
+  expect(operatorsOf('no plan')).toBeUndefined()
+})

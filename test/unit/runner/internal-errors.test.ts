@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { internalErrors } from '../../../oracles/internal-errors/internal-errors.js'
+import { tableModel } from '../../../oracles/table-model/table-model.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import type { LostConnection } from '../../../src/execute/execute.js'
+import { internalErrorsOf } from '../../../src/runner/internal-errors.js'
+import { absentTarget } from '../../../src/targets/absent.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { mismatchOf, tryPlan } from '../../../src/trial/trial.js'
+import { INVALIDATING } from '../invalidating.js'
+import { twoDuckDBs } from './two-duckdbs.js'
+
+const sides = twoDuckDBs('internal')
+
+const { plan } = parseCase(`${[...INVALIDATING, 'SELECT * FROM t'].join(';\n')};\n`, 'a.sql')
+
+test('an internal error on both sides ends the case, and is reported once', async () => {
+  const { reference, honest: subject, settings } = sides
+  const lost: LostConnection[] = []
+  const watched = { ...settings, onLost: (one: LostConnection) => lost.push(one) }
+  const both = { reference, subject, profile: duckdb }
+  const { verdicts, evidence } = await tryPlan(plan, both, [differential], watched)
+  expect(verdicts[0]?.verdict).toMatchObject({
+    kind: 'inconclusive',
+    because: expect.stringContaining('earlier, its database was invalidated by INTERNAL Error'),
+  })
+  expect(lost).toEqual([])
+  const reported = internalErrorsOf(evidence).map(({ detail }) => detail)
+  expect(reported).toEqual([
+    expect.stringMatching(/ encountered; it was sent ALTER TABLE t [^\n]+$/),
+  ])
+  const { plan: fine } = parseCase('SELECT 1;\n', 'b.sql')
+  const next = await tryPlan(fine, both, [differential], watched)
+  expect(next.verdicts[0]?.verdict.kind).toBe('agree')
+})
+
+test('without a reference it is a finding at the statement that fails', async () => {
+  const { honest: subject, settings } = sides
+  const alone = { reference: absentTarget, subject, profile: duckdb }
+  const trial = await tryPlan(plan, alone, [internalErrors, tableModel], settings)
+  expect(mismatchOf(trial)).toMatchObject({ oracle: internalErrors, mismatch: { stepIndex: 3 } })
+  const { plan: refused } = parseCase('SELECT * FROM missing;\n', 'b.sql')
+  const other = await tryPlan(refused, alone, [internalErrors], settings)
+  expect(other.verdicts[0]?.verdict.kind).toBe('agree')
+})

@@ -1,0 +1,109 @@
+import fc from 'fast-check'
+import { expect, onTestFinished, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { noOutage } from '../../../oracles/no-outage/no-outage.js'
+import { defineProgram, type Plan, statement } from '../../../src/building-blocks.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import type { Workload } from '../../../src/model/workload.js'
+import type { EventBody } from '../../../src/report/events.js'
+import { runCampaign } from '../../../src/runner/campaign.js'
+import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
+import type { PgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
+import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
+import { INVALIDATING } from '../invalidating.js'
+import { startServer } from '../targets/lab-server.js'
+import { twoDuckDBs } from './two-duckdbs.js'
+
+const two = twoDuckDBs('invalidated')
+
+const { plan } = parseCase(`${[...INVALIDATING, 'SELECT * FROM t'].join(';\n')};\n`, 'a.sql')
+
+const invalidating: Omit<Workload, 'plan'> = {
+  name: 'invalidating',
+  summary: '',
+  requires: [],
+  features: [],
+}
+
+const client = defineProgram({
+  name: 'invalidates',
+  summary: 'Opens its own connection, as the clients of a storm do.',
+  connects: true,
+  read: () => ({}),
+  start: function* () {
+    yield { kind: 'open' }
+    for (const sql of INVALIDATING) yield { kind: 'send', statement: statement(sql) }
+  },
+})
+
+async function findingsOf(sent: Plan, lanes = 1) {
+  const { port } = await startServer()
+  const subjects: PgTarget[] = []
+  // One after the other, because each probes the endpoint under the same name.
+  while (subjects.length < lanes)
+    subjects.push(
+      await openPgTarget({
+        name: 'subject',
+        endpoints: parsePgUrl(`postgres://u@127.0.0.1:${port}/lab`, { environment: {} }),
+        profile: 'generic',
+        files: undefined,
+      }),
+    )
+  onTestFinished(async () => void (await Promise.all(subjects.map((one) => one.close()))))
+  const sides = subjects.map((subject) => ({
+    reference: two.reference,
+    subject,
+    profile: subject.profile,
+  }))
+  const [first] = sides
+  if (!first) throw new Error('there is no lane')
+  const events: EventBody[] = []
+  const end = await runCampaign(
+    first,
+    {
+      seed: 1n,
+      workloads: [{ ...invalidating, plan: () => fc.constant(sent) }],
+      context: { supports: () => true, maxSteps: 10 },
+      budget: { cases: 4 },
+      lanes: sides,
+      pause: async () => undefined,
+      settings: { ...two.settings, programs: new Map([[client.name, client]]) },
+      oracles: [noOutage, differential],
+      confirm: 1,
+      reduceBudgetMs: 0,
+      nowMs: () => performance.now(),
+      awayMsMax: 0,
+      signal: new AbortController().signal,
+      perturbed: async () => [],
+    },
+    (event) => events.push(event),
+  )
+  expect(end).toMatchObject({ kind: 'lost', target: 'subject' })
+  return events.filter(({ type }) => type === 'finding-closed')
+}
+
+test.each([1, 2])(
+  'the statement that invalidates the database of an endpoint is a finding, with %i cases at once',
+  async (lanes) => {
+    expect(await findingsOf(plan, lanes)).toMatchObject([
+      {
+        mismatch: { mismatch: 'crash', summary: 'an internal error has invalidated the database' },
+        observed: expect.stringContaining('since then its database answers nothing'),
+        case: expect.stringMatching(/ALTER TABLE t ADD COLUMN [^\n]+\n$/),
+      },
+    ])
+  },
+)
+
+test('a database that a concurrent client invalidates is a finding, whose case has the clients', async () => {
+  const clients = [{ session: 'a', program: client.name, args: {}, at: 0 }]
+  expect(await findingsOf({ ...plan, steps: [], clients })).toMatchObject([
+    {
+      mismatch: {
+        summary: expect.stringContaining('invalidates the database under concurrent clients: '),
+        subject: expect.stringContaining('a was running ALTER TABLE t ADD COLUMN'),
+      },
+      case: expect.stringContaining(client.name),
+    },
+  ])
+})

@@ -1,0 +1,143 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { ORACLES } from '../../../src/cli/registry.js'
+import type { Workload } from '../../../src/model/workload.js'
+import type { EventBody, RunEvent } from '../../../src/report/events.js'
+import { isCounted } from '../../../src/report/findings.js'
+import { of, summarize } from '../../../src/report/summary.js'
+import { runCampaign } from '../../../src/runner/campaign.js'
+import { mergedLog } from '../../../src/runner/merged-log.js'
+import type { Shard } from '../../../src/runner/schedule.js'
+import { type RunSoFar, soFar } from '../../../src/runner/so-far.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { numbered, started } from '../report/synthetic-run.js'
+import { lyingTarget } from './lying-target.js'
+import { twoDuckDBs } from './two-duckdbs.js'
+
+const two = twoDuckDBs('parts')
+
+const CASES = 6
+
+/** Each case reads a number, a text and a date; one of each is wrong on the subject. */
+const values: Workload = {
+  name: 'values',
+  summary: '',
+  requires: [],
+  features: [],
+  plan: () =>
+    fc.tuple(fc.nat(3), fc.nat(3), fc.nat(3)).map(([n, s, d]) => {
+      const reads = [
+        `SELECT ${n} AS n`,
+        `SELECT 't${s}' AS s`,
+        `SELECT DATE '2026-01-0${d + 1}' AS d`,
+      ]
+      return parseCase(`${reads.join(';\n')};\n`, 'values').plan
+    }),
+}
+
+const WRONG: Readonly<Record<string, string>> = { '2': '3', t1: 't', '2026-01-03': '2026-01-04' }
+
+interface Part {
+  readonly shard?: Shard
+  readonly before?: RunSoFar
+  /** How many wrong answers the subject gives before it is mended. */
+  readonly lies?: number
+}
+
+/** The events of a process that runs a part of the cases. */
+async function eventsOf({ shard, before, lies = Number.POSITIVE_INFINITY }: Part = {}) {
+  const events: EventBody[] = before
+    ? []
+    : [{ ...started, workloads: ['values'], config: { shard } }]
+  let told = 0
+  const subject = lyingTarget(two.honest, (_, outcome) => {
+    const wrong = outcome.kind === 'rows' ? WRONG[String(outcome.rows[0]?.[0])] : undefined
+    if (outcome.kind !== 'rows' || wrong === undefined || told >= lies) return undefined
+    told += 1
+    return { ...outcome, rows: [[wrong]] }
+  })
+  await runCampaign(
+    { reference: two.reference, subject, profile: duckdb },
+    {
+      seed: 1n,
+      workloads: [values],
+      context: { supports: () => true, maxSteps: 10 },
+      budget: { cases: CASES },
+      ...{ shard, before },
+      pause: async () => undefined,
+      settings: two.settings,
+      oracles: ORACLES.filter(({ name }) => name === 'differential'),
+      confirm: 1,
+      reduceBudgetMs: 0,
+      nowMs: () => 0,
+      signal: new AbortController().signal,
+      perturbed: async () => [],
+    },
+    (event) => events.push(event),
+  )
+  return events
+}
+
+function shown(events: readonly RunEvent[]) {
+  const { findings } = summarize(events)
+  const cases = of(events, 'case-finished').map(({ workload, index }) => `${workload} #${index}`)
+  const causes = findings.filter(isCounted).map(({ id }) => id)
+  return { cases: cases.toSorted(), causes: causes.toSorted() }
+}
+
+test('a run that is killed after any event goes on with the same cases and findings', async () => {
+  const whole = numbered(await eventsOf())
+  expect(shown(whole).cases).toHaveLength(CASES)
+  expect(shown(whole).causes.length).toBeGreaterThan(1)
+  for (const last of whole.keys()) {
+    const before = soFar(whole.slice(0, last + 1))
+    const rest = await eventsOf({ before })
+    const all = numbered([...before.events, ...rest].map(withoutNumber))
+    expect(shown(all), `killed after event ${last}`).toEqual(shown(whole))
+    expect(summarize(all).unfollowed).toEqual([])
+  }
+})
+
+function withoutNumber(event: EventBody | RunEvent): EventBody {
+  const { v: _v, seq: _seq, t: _t, ...body } = event as RunEvent
+  return body
+}
+
+test('a wrong answer that was seen before the kill and never again is a finding', async () => {
+  const whole = numbered(await eventsOf())
+  const first = whole.findIndex(({ type }) => type === 'mismatch-seen')
+  const before = soFar(whole.slice(0, first + 1))
+  const rest = numbered([
+    ...before.events.map(withoutNumber),
+    ...(await eventsOf({ before, lies: 0 })),
+  ])
+  const { findings } = summarize(rest)
+  expect(findings).toMatchObject([
+    { status: 'unconfirmed', observed: expect.stringMatching('killed') },
+  ])
+})
+
+test('merged shards have the cases and findings of one run, also where one was run twice', async () => {
+  const parts = [1, 2, 3].map((part) => ({ shard: { part, of: 3 } }))
+  const logs: RunEvent[][] = []
+  for (const part of parts) {
+    const end = { type: 'run-finished', exitCode: 1, reason: '' } as const
+    logs.push([...numbered([...(await eventsOf(part)), end])])
+  }
+  const [one = [], ...others] = logs
+  const { started: first, events, missing } = mergedLog([...others, one, one])
+  expect(missing).toEqual([])
+  expect(shown([first, ...events])).toEqual(shown(numbered(await eventsOf())))
+  expect(mergedLog([one]).missing).toEqual(['shard 2/3', 'shard 3/3'])
+  const killed = one.slice(0, one.findIndex(({ type }) => type === 'finding-confirmed') + 1)
+  const partly = mergedLog([killed, ...others])
+  const before = soFar(numbered([partly.started, ...partly.events].map(withoutNumber)))
+  const rest = await eventsOf({ before })
+  // Of findings with one cause, another one may have come first.
+  const [all, whole] = [numbered([...before.events, ...rest].map(withoutNumber)), await eventsOf()]
+  expect(shown(all).cases).toEqual(shown(numbered(whole)).cases)
+  expect(shown(all).causes).toHaveLength(shown(numbered(whole)).causes.length)
+  const other = numbered([{ ...started, seed: '7' }])
+  expect(() => mergedLog([one, other])).toThrow(/no parts of one run: the seed is/)
+})

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { hasFailed, isBrokenOff, isSameAnswer } from '../../../../src/traffic/shadow/same-answer.js'
+import { done, error, message, pack, ready } from '../../traffic/exchanges.js'
+
+const described = (name: string, table: number, type: number) =>
+  message('T', (writer) =>
+    writer.int16(1).cstring(name).uint32(table).int16(1).uint32(type).int16(4).int32(-1).int16(0),
+  )
+const row = (text: string) =>
+  message('D', (writer) => writer.int16(1).int32(text.length).utf8(text))
+const notice = message('N', (writer) => writer.uint8(0))
+
+const answer = pack(described('a', 16_385, 23), row('1'), done, ready)
+
+test('numbers of tables, and notices, are no part of an answer', () => {
+  expect(isSameAnswer(answer, pack(notice, described('a', 99, 23), row('1'), done, ready))).toBe(
+    true,
+  )
+  expect(isSameAnswer(answer, pack(answer, notice))).toBe(true)
+})
+
+test.each([
+  ['another value', pack(described('a', 1, 23), row('2'), done, ready)],
+  ['another type', pack(described('a', 1, 20), row('1'), done, ready)],
+  ['another name', pack(described('b', 1, 23), row('1'), done, ready)],
+  ['a row more', pack(described('a', 1, 23), row('1'), row('1'), done, ready)],
+  ['nothing', Buffer.alloc(0)],
+])('%s is another answer', (_, other) => {
+  expect(isSameAnswer(answer, other)).toBe(false)
+  expect(isSameAnswer(other, answer)).toBe(false)
+})
+
+test('errors are the same by their SQLSTATE', () => {
+  expect(isSameAnswer(pack(error('42P01'), ready), pack(error('42P01'), notice, ready))).toBe(true)
+  expect(isSameAnswer(pack(error('42P01'), ready), pack(error('42703'), ready))).toBe(false)
+  expect([answer, pack(error('42P01'), ready)].map(hasFailed)).toEqual([false, true])
+})
+
+test.each([
+  ['57014', true],
+  ['40P01', true],
+  ['22012', false],
+])('%s comes from outside: %s', (sqlstate, does) => {
+  expect(isBrokenOff(pack(error(sqlstate), ready))).toBe(does)
+})

@@ -1,0 +1,34 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { Talk } from '../../../../src/traffic/shadow/talk.js'
+import { exchanges, pack } from '../../traffic/exchanges.js'
+
+const all = Object.values(exchanges)
+
+test('a connection is at rest after each answer, and not before', () => {
+  fc.assert(
+    fc.property(fc.array(fc.constantFrom(...all)), (chosen) => {
+      const talk = new Talk()
+      for (const exchange of chosen) {
+        for (const [client, server] of exchange) {
+          talk.client(client)
+          expect(talk.isAtRest).toBe(false)
+          talk.server(server)
+        }
+        expect(talk.isAtRest).toBe(true)
+      }
+    }),
+  )
+})
+
+test('it is the same where everything was sent before the first answer', () => {
+  for (const exchange of all) {
+    const talk = new Talk()
+    talk.client(pack(...exchange.map(([client]) => client)))
+    const answer = pack(...exchange.map(([, server]) => server))
+    talk.server(answer.subarray(0, -1))
+    expect(talk.isAtRest).toBe(false)
+    talk.server(answer.subarray(-1))
+    expect(talk.isAtRest).toBe(true)
+  }
+})

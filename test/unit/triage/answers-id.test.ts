@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+import { parseCase } from '../../../src/cases/case-file.js'
+import type { Evidence, History } from '../../../src/model/history.js'
+import type { Outcome } from '../../../src/model/outcome.js'
+import type { Mismatch } from '../../../src/model/verdict.js'
+import { answersId } from '../../../src/triage/identity/answers-id.js'
+
+const { plan } = parseCase('SELECT i FROM t;', 'a.sql')
+
+const mismatch: Mismatch = {
+  kind: 'mismatch',
+  mismatch: 'value',
+  stepIndex: 0,
+  summary: '1 became 2',
+  reference: '1',
+  subject: '2',
+  ignored: [],
+}
+
+function rows(...cells: readonly string[]): Outcome {
+  const columns = [{ name: 'i', type: { kind: 'duckdb' as const, name: 'INTEGER' } }]
+  return { kind: 'rows', columns, rows: cells.map((cell) => [cell]) }
+}
+
+function idOf(reference: Outcome, subject: Outcome): string | undefined {
+  const history = (outcome: Outcome) =>
+    ({
+      records: [
+        { stepIndex: 0, session: 'a', outcomes: [outcome], invokedNs: 0n, completedNs: 0n },
+      ],
+      state: [],
+    }) as unknown as History
+  const evidence: Evidence = { plan, reference: history(reference), subject: history(subject) }
+  return answersId(evidence, mismatch)
+}
+
+test('the same answers have the same name in any order of rows, and others have another', () => {
+  const seen = idOf(rows('1', '2'), rows('2', '3'))
+  expect(seen).toMatch(/^[0-9a-f]{12}$/)
+  expect(idOf(rows('2', '1'), rows('3', '2'))).toBe(seen)
+  expect(idOf(rows('1', '2'), rows('2', '4'))).not.toBe(seen)
+})
+
+test('an end state has the same name on a node with another port', () => {
+  const history = { records: [], state: [] } as unknown as History
+  const stateOn = (node: string, rows: string) =>
+    answersId(
+      { plan, reference: history, subject: history },
+      { ...mismatch, mismatch: 'state', stepIndex: undefined, subject: `${node}\n${rows}` },
+    )
+  const seen = stateOn('127.0.0.1:4001', '1 | a')
+  expect(stateOn('127.0.0.1:4002', '1 | a')).toBe(seen)
+  expect(stateOn('127.0.0.1:4001', '1 | b')).not.toBe(seen)
+})
+
+test('a statement without an answer is named by what happened, and one that was not sent has no name', () => {
+  const none: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'after 2 s' }
+  const seen = idOf(rows('1'), none)
+  expect(seen).toMatch(/^[0-9a-f]{12}$/)
+  expect(idOf(rows('1'), { ...none, detail: 'after 30 s' })).toBe(seen)
+  expect(idOf(rows('1'), { ...none, reason: 'connection-lost' })).not.toBe(seen)
+  expect(idOf(rows('1'), { ...none, isSent: false })).toBeUndefined()
+})

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import type { Oracle } from '../../../src/model/verdict.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { signatureOf } from '../../../src/triage/identity/signature.js'
+import { candidateRunner } from '../../../src/triage/investigate/candidates.js'
+import { execute, judged, mismatchOf } from '../../../src/trial/trial.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
+
+const duckdbs = twoDuckDBs('candidates')
+const { settings } = duckdbs
+const oracles = [state]
+
+const sidesOf = () => ({ reference: duckdbs.reference, subject: duckdbs.honest, profile: duckdb })
+
+/** The end states of two texts, one on each side and each in a scope of its own. */
+async function apart(ours: string, theirs: string, oracles: readonly Oracle[] = [state]) {
+  const sides = sidesOf()
+  const { plan } = parseCase(ours, 'a.sql')
+  const side = () => ({ scope: settings.nextScope(), settings, oracles, profile: undefined })
+  const reference = await execute(plan, sides.reference, side())
+  const subject = await execute(parseCase(theirs, 'a.sql').plan, sides.subject, side())
+  return judged({ plan, reference, subject }, sides, oracles)
+}
+
+test('a table that is named after its scope is the same table in another scope', async () => {
+  const text = 'CREATE TABLE "${schema:lake}" (c BIGINT);'
+  expect(mismatchOf(await apart(text, text))).toBeUndefined()
+})
+
+test('a candidate that stores the name of its scope shows nothing on two healthy sides', async () => {
+  const trial = await apart('CREATE TABLE t AS SELECT 0;', 'CREATE TABLE t AS SELECT 0 LIMIT 0;')
+  const found = mismatchOf(trial)
+  if (!found) throw new Error('the end states do not differ')
+  const signature = signatureOf({ ...found, trial }, duckdb)
+  const original = parseCase("CREATE TABLE t AS SELECT '${schema}' AS c;", 'a.sql')
+  const options = { original, signature, oracles, settings, attempts: () => 3 }
+  expect(await candidateRunner([sidesOf()], options).stillFails(original, 0)).toEqual({
+    fails: false,
+    instead: 'both sides agree',
+  })
+})
+
+test('a wrong type is not reduced to a bare NULL, which PostgreSQL describes as text', async () => {
+  const trial = await apart('SELECT 0;', 'SELECT 0::BIGINT;', [differential])
+  const found = mismatchOf(trial)
+  if (!found) throw new Error('the types do not differ')
+  const signature = signatureOf({ ...found, trial }, duckdb)
+  const original = parseCase('SELECT 0;', 'a.sql')
+  const options = { original, signature, oracles: [differential], settings, attempts: () => 1 }
+  const { stillFails } = candidateRunner([sidesOf()], options)
+  const answers = []
+  for (const text of ['SELECT NULL;', 'SELECT NULL::INTEGER;'])
+    answers.push(await stillFails(parseCase(text, 'a.sql'), 0))
+  expect(answers).toMatchObject([
+    { instead: 'a NULL has no type' },
+    { instead: 'both sides agree' },
+  ])
+})

@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
+import { causeMatch } from '../../../src/triage/accepted/cause-match.js'
+import { covers } from '../../../src/triage/accepted/covers.js'
+import type { DifferenceKey } from '../../../src/triage/identity/difference-key.js'
+import { usesOf } from '../../../src/triage/identity/uses.js'
+
+const ARROW = 'an error: Binder Error: Deprecated lambda arrow (->) detected'
+
+/** A change in a statement, as two versions of DuckDB show it. */
+function seen(kind: DifferenceKey['kind'], sql: string, change: string): DifferenceKey {
+  const about = { oracle: 'differential', skeleton: sql, types: [], shows: 'more rows' }
+  return { ...about, kind, change, uses: usesOf(sql) }
+}
+
+test('one acceptance covers a message in every statement, and no other message', () => {
+  const match = causeMatch(seen('outcome', 'SELECT list_transform(NULL, x -> 0)', ARROW))
+  expect(match && printMatch(match)).toBe(
+    `kind=outcome skeleton=any change=${JSON.stringify(ARROW)}`,
+  )
+  const again = readMatch(match ? printMatch(match) : '')
+  expect(again).toEqual(match)
+  expect(again && covers(again, seen('outcome', 'CREATE TABLE t AS SELECT 1', ARROW))).toBe(true)
+  expect(again && covers(again, seen('outcome', 'SELECT 1', 'an error: Other'))).toBe(false)
+})
+
+test('a message that an earlier version has cut in the middle of a word is still covered', () => {
+  const match = readMatch('kind=outcome skeleton=any change="an error: Binder Error: the colu…"')
+  const covered = (change: string) =>
+    match !== undefined && covers(match, seen('outcome', 'SELECT 1', change))
+  expect(covered('an error: Binder Error: the…')).toBe(true)
+  expect(covered('an error: Binder Error: a…')).toBe(false)
+  expect(covered('an error: Binder Error: the')).toBe(false)
+})
+
+test('one acceptance covers the values of an operator, however they show', () => {
+  const match = causeMatch(seen('row-count', "SELECT count() FROM t WHERE c ~ ''", 'other rows'))
+  expect(match?.uses).toEqual(['~'])
+  const covered = (kind: DifferenceKey['kind'], sql: string) =>
+    match !== undefined && covers(match, seen(kind, sql, 'other values'))
+  expect(covered('affected-rows', "DELETE FROM t WHERE name ~ 'b'")).toBe(true)
+  expect(covered('value', 'SELECT 2 + 2')).toBe(false)
+  expect(covered('outcome', "SELECT 'a' ~ 'b'")).toBe(false)
+})
+
+test('no acceptance covers everything', () => {
+  expect(causeMatch(seen('value', 'SELECT DISTINCT i FROM t', 'other values'))).toBeUndefined()
+  expect(readMatch('kind=any skeleton=any')).toBeUndefined()
+})
+
+test('operators, functions and literals of a statement', () => {
+  const sql = "SELECT sum(a) // 2, X'41' FROM (VALUES (1)) AS v(a) WHERE b ~ 'x' AND f(b)"
+  expect(usesOf(sql)).toEqual(['//', "X''", 'f', 'sum', '~'])
+})

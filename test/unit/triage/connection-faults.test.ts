@@ -1,0 +1,163 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
+import { printCase } from '../../../src/cases/case-file.js'
+import { planOfSessions } from '../../../src/model/plan.js'
+import { statement } from '../../../src/model/statement.js'
+import type { Session, Target } from '../../../src/model/target.js'
+import { questionPlans } from '../../../src/probe/questions.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { serverFaultsIn } from '../../../src/triage/attribution/server-faults.js'
+import { type Lie, mistakenTarget } from '../runner/lying-target.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
+import { lookingOn } from './looked-into.js'
+
+const two = twoDuckDBs('shared')
+const lookedInto = lookingOn(two)
+
+const ANY_TAG: Lie = (_sql, outcome) =>
+  outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
+
+/** As a server with one connection to DuckDB for all of its clients. It may report no transaction, as such servers often do. */
+function withOneConnection(isAlwaysIdle: boolean): Target {
+  const byScope = new Map<string, Promise<Session>>()
+  const open: Target['open'] = async (node, scope) => {
+    byScope.set(scope.schema, byScope.get(scope.schema) ?? two.honest.open(node, scope))
+    const session = await (byScope.get(scope.schema) as Promise<Session>)
+    const send: Session['send'] = async (...sent) => {
+      const reply = await session.send(...sent)
+      return isAlwaysIdle ? { ...reply, status: 'I' } : reply
+    }
+    const close = async () => {
+      if (byScope.delete(scope.schema)) await session.close()
+    }
+    return { send, cancel: () => session.cancel(), close }
+  }
+  return { ...mistakenTarget(two.honest, (sql) => sql), open }
+}
+
+const QUESTIONS = questionPlans(() => true)
+  .filter(({ sessions }) => sessions.length > 1)
+  .map((plan) => printCase({ header: {}, plan }))
+
+test.each([false, true])(
+  'each question for two sessions names a shared connection; always idle: %s',
+  async (isAlwaysIdle) => {
+    expect(QUESTIONS).not.toEqual([])
+    for (const text of QUESTIONS) {
+      const { diagnoses } = await lookedInto(text, ANY_TAG, withOneConnection(isAlwaysIdle))
+      expect([...new Set(diagnoses.filter(Boolean))], text).toEqual([
+        'all sessions share one connection',
+      ])
+      // The race for a key shows only a wrong error. The wrong status is as grave, and comes at an earlier step.
+      const isSecond = isAlwaysIdle && text.includes('CREATE TABLE u')
+      expect(diagnoses.findIndex(Boolean), text).toBe(isSecond ? 1 : 0)
+    }
+  },
+)
+
+test('an uncommitted row that another session sees is not blamed on a shared connection where BEGIN has no effect', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
+-- @session b
+SELECT * FROM t;`
+  const deaf = mistakenTarget(two.honest, (sql) =>
+    sql.replace(/^(?:BEGIN|ROLLBACK).*/, 'RESET VARIABLE other'),
+  )
+  const { diagnoses, causes } = await lookedInto(text, ANY_TAG, deaf)
+  expect([diagnoses[0], causes]).toEqual(['an earlier BEGIN has no effect', 2])
+})
+
+/** As a server that takes a new cursor for each query. */
+function withNewConnections(): Target {
+  const open: Target['open'] = async (...where) => {
+    const send: Session['send'] = async (...sent) => {
+      const session = await two.honest.open(...where)
+      return session.send(...sent).finally(() => session.close())
+    }
+    return { send, cancel: async () => undefined, close: async () => undefined }
+  }
+  return { ...mistakenTarget(two.honest, (sql) => sql), open }
+}
+
+test.each([
+  "SET VARIABLE answer = 42; SELECT getvariable('answer');",
+  'CREATE TEMP TABLE t (i INTEGER); SELECT * FROM t;',
+  'PREPARE p AS SELECT 1; EXECUTE p;',
+  'BEGIN; COMMIT;',
+  'CREATE TABLE t (i INTEGER); BEGIN; CREATE TABLE u (i INTEGER);',
+])('a new connection for each statement is named at %s', async (text) => {
+  const oracles = [differential, state]
+  const { diagnoses } = await lookedInto(text, ANY_TAG, withNewConnections(), oracles)
+  expect(diagnoses[0]).toBe('each statement runs on a new connection')
+})
+
+test('a fault of another kind is not blamed on the connections of such a server', async () => {
+  const text = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = i + 1; SELECT * FROM t;'
+  const subject = mistakenTarget(withNewConnections(), (sql) => sql.replace('+ 1', '+ 2'))
+  expect((await lookedInto(text, ANY_TAG, subject)).diagnoses).toEqual([undefined])
+})
+
+test.each([
+  ['is healthy', /^$/],
+  ['ignores INSERT', /^INSERT .*/],
+  ['ignores BEGIN and ROLLBACK', /^(?:BEGIN|ROLLBACK)/],
+  ['ignores SET', /^SET .*/],
+])('a server that %s has no fault of its connections', async (_, ignored) => {
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace(ignored, 'RESET VARIABLE other'))
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const plan = planOfSessions([
+    ['a', 'SELECT 1; SELECT 2'],
+    ['b', 'SELECT 3'],
+  ])
+  expect(await serverFaultsIn(plan, sides, two.settings)).toEqual([])
+})
+
+test('a shared connection is named where the server closes in place of the error that it causes', async () => {
+  const closes: Lie = (sql, outcome) =>
+    outcome.kind === 'error'
+      ? { kind: 'unknown', reason: 'connection-lost', detail: '' }
+      : ANY_TAG(sql, outcome)
+  const text = '-- @session a\nBEGIN;\n-- @session b\nBEGIN;'
+  const { diagnoses } = await lookedInto(text, closes, withOneConnection(false))
+  expect(diagnoses).toEqual(['all sessions share one connection'])
+})
+
+test('a query names the commit at the end of an earlier connection', async () => {
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    const close = async () => {
+      await session.send(statement('COMMIT'), two.settings)
+      await session.close()
+    }
+    return { send: (...sent) => session.send(...sent), cancel: () => session.cancel(), close }
+  }
+  const text =
+    'CREATE TABLE t (c INTEGER); BEGIN; INSERT INTO t VALUES (0);\n-- @close a\n-- @open a\nFROM t;'
+  const subject = { ...mistakenTarget(two.honest, (sql) => sql), open }
+  const { diagnoses } = await lookedInto(text, ANY_TAG, subject)
+  expect(diagnoses).toEqual(['a transaction that is open when its client disconnects is committed'])
+})
+
+test('a snapshot that is taken at BEGIN is not blamed on the COMMIT of another session', async () => {
+  const text = `
+CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
+-- @session b
+BEGIN;
+-- @session a
+COMMIT;
+-- @session b
+SELECT * FROM t;`
+  const open: Target['open'] = async (...where) => {
+    const session = await two.honest.open(...where)
+    const send: Session['send'] = async (sent, limits) => {
+      const reply = await session.send(sent, limits)
+      if (sent.sql === 'BEGIN') await session.send(statement('FROM t'), limits)
+      return reply
+    }
+    return { send, cancel: () => session.cancel(), close: () => session.close() }
+  }
+  const eager = { ...mistakenTarget(two.honest, (sql) => sql), open }
+  const { diagnoses } = await lookedInto(text, ANY_TAG, eager)
+  expect(diagnoses).toEqual(['BEGIN takes the snapshot, before the first read'])
+})

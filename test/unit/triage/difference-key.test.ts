@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest'
+import type { Evidence, History } from '../../../src/model/history.js'
+import type { Outcome } from '../../../src/model/outcome.js'
+import { statement } from '../../../src/model/statement.js'
+import { covers } from '../../../src/triage/accepted/covers.js'
+import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
+import { accepted } from './accepted.js'
+
+const READ = 'SELECT * FROM lake.main.t1'
+const ROWS: Outcome = { kind: 'rows', columns: [], rows: [] }
+
+function historyOf(name: string, outcome: Outcome): History {
+  const target = { name, version: 'v1', profile: 'duckdb', address: 'in process', nodes: [name] }
+  const times = { invokedNs: 0n, completedNs: 1n }
+  const records = [
+    { stepIndex: 0, session: 'a', ...times, outcomes: [outcome], status: 'I' as const },
+  ]
+  return { target, records, state: [] }
+}
+
+/** A read that fails on the reference with this message, and has rows on the subject. */
+function failing(message: string) {
+  const error: Outcome = { kind: 'error', errorClass: 'catalog', message }
+  const step = { kind: 'statement', session: 'a', statement: statement(READ) } as const
+  const plan = { sessions: [{ name: 'a', node: 'any' as const }], steps: [step], features: [] }
+  const evidence: Evidence = {
+    plan,
+    reference: historyOf('reference', error),
+    subject: historyOf('subject', ROWS),
+  }
+  const texts = { summary: 'step 1', reference: message, subject: 'no rows', ignored: [] }
+  const mismatch = { kind: 'mismatch', mismatch: 'outcome', stepIndex: 0, ...texts } as const
+  return differenceKeyOf('differential', mismatch, { evidence, types: new Map() })
+}
+
+const COVERED = 'Catalog Error: Table with name ducklake_inlined_delete_1 does not exist!'
+
+test('a known difference that names what is missing covers nothing else', () => {
+  const { known } = accepted(
+    'kind=outcome skeleton="SELECT * FROM i1.i2.i3" missing="ducklake_inlined_delete_n"',
+  )
+  expect(failing(COVERED).missing).toBe('ducklake_inlined_delete_n')
+  expect(covers(known.match, failing(COVERED))).toBe(true)
+  for (const other of [
+    'Catalog Error: Table with name t1 does not exist!',
+    'Catalog Error: ducklake_inlined_delete_1 is broken',
+  ])
+    expect(covers(known.match, failing(other))).toBe(false)
+})
+
+test('PostgreSQL names what is missing too', () => {
+  expect(failing('relation "goldeneye_7.ducklake_table" does not exist').missing).toBe(
+    'goldeneye_n.ducklake_table',
+  )
+})
+
+test('a difference stays accepted whose case had DECIMAL(18) in place of DECIMAL', () => {
+  const { known } = accepted('kind=value skeleton="SELECT NULL::DECIMAL(INTEGER)"')
+  const seen = (skeleton: string) => ({ ...failing(COVERED), kind: 'value' as const, skeleton })
+  expect(covers(known.match, seen('SELECT NULL::DECIMAL'))).toBe(true)
+  expect(covers(known.match, seen('SELECT NULL::DOUBLE'))).toBe(false)
+})
+
+test('what several oracles say of one SQLSTATE is one fault, and another class by its text is none', () => {
+  const faultOf = (summary: string, sqlstate: string) => {
+    const error: Outcome = { kind: 'error', errorClass: 'catalog', message: COVERED }
+    const plan = { sessions: [], steps: [], features: [] }
+    const subject = historyOf('subject', { ...error, sqlstate })
+    const evidence = { plan, reference: historyOf('reference', error), subject }
+    const texts = { summary, reference: '', subject: '', ignored: [] }
+    const mismatch = { kind: 'mismatch', mismatch: 'error-class', stepIndex: 0, ...texts } as const
+    return differenceKeyOf('differential', mismatch, { evidence, types: new Map() }).fault
+  }
+  expect([
+    faultOf('one SQLSTATE stands for errors of different classes: 0 for catalog and parser', '0'),
+    faultOf('the lost race for snapshot 7 has SQLSTATE 0: drivers give up', '0'),
+    faultOf('the lost race for snapshot 7 has SQLSTATE XX000: drivers give up', 'XX000'),
+    faultOf('catalog became parser', '0'),
+  ]).toEqual(['SQLSTATE 0', 'SQLSTATE 0', 'SQLSTATE XX000', undefined])
+})

@@ -1,0 +1,53 @@
+import { differential } from '../../../oracles/differential/differential.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { statementsOf } from '../../../src/model/plan.js'
+import type { Target } from '../../../src/model/target.js'
+import type { Oracle } from '../../../src/model/verdict.js'
+import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
+import { lookIntoCase } from '../../../src/triage/whole-case.js'
+import { tryPlan } from '../../../src/trial/trial.js'
+import { type Lie, lyingTarget } from '../runner/lying-target.js'
+import type { twoDuckDBs } from '../runner/two-duckdbs.js'
+import { FROM, Recorded } from './recorded.js'
+
+/** Gives the smallest cases of all that was looked into, and the number of their causes. */
+export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
+  return async (
+    text: string,
+    lie: Lie,
+    honest: Target = two.honest,
+    oracles: readonly Oracle[] = [differential],
+    known = new KnownDifferences([]),
+  ) => {
+    const sides = { reference: two.reference, subject: lyingTarget(honest, lie), profile: duckdb }
+    const options = {
+      ...{ settings: two.settings, oracles, known },
+      // The clock stands still, so that no reduction ends early.
+      ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
+      ...{
+        signal: new AbortController().signal,
+        perturbed: async () => [],
+        grammar: duckdbGrammar,
+      },
+    }
+    const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, options.oracles, two.settings)
+    const record = new Recorded()
+    await lookIntoCase(trial, FROM, { sides, options, record })
+    const cases = record.findings.map((one) => statementsOf(one.case.plan).map(({ sql }) => sql))
+    return {
+      cases: cases.map((texts) => texts.join('; ')),
+      deliveries: record.findings.map((one) => statementsOf(one.case.plan).at(-1)?.delivery),
+      causes: new Set(record.causes).size,
+      diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
+      rewritten: record.findings.map(({ attribution }) => attribution?.rewritten),
+      seen: record.unfollowed,
+      doubts: record.doubts,
+      explained: record.explained,
+      writes: record.findings.map(({ write }) => write && `${write.table}: ${write.summary}`),
+      ways: new Set(record.known.map(({ shows }) => shows)).size,
+      accepted: [...new Set(record.known.map(({ known }) => known.name))],
+    }
+  }
+}

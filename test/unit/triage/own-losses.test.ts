@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { statement } from '../../../src/model/statement.js'
+import { lostStatement } from '../../../src/triage/loss.js'
+import { lossOfOwn, OwnLosses } from '../../../src/triage/own-losses.js'
+
+const CLOSED = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
+
+test.each([
+  [
+    'a name that goldeneye has made becomes one of the case',
+    'DROP SCHEMA "goldeneye_hu6m0_10e6f7_c1" CASCADE',
+    'DROP SCHEMA ${schema:own} CASCADE',
+  ],
+  [
+    'a name that nothing was made with stays in the statement',
+    'SELECT goldeneye_no_such_column',
+    'SELECT goldeneye_no_such_column',
+  ],
+  [
+    'a text stays as it is',
+    "SELECT 'goldeneye_hu6m0_10e6f7_c1'",
+    "SELECT 'goldeneye_hu6m0_10e6f7_c1'",
+  ],
+])('%s', (_, sent, written) => {
+  expect(lostStatement(lossOfOwn([statement(sent)], CLOSED))).toBe(written)
+})
+
+test('a statement that was given up with the run is no fault of the endpoint', () => {
+  const told: number[] = []
+  let isOver = false
+  const losses = new OwnLosses(
+    (_, index) => told.push(index),
+    () => isOver,
+  )
+  const lost = lossOfOwn([statement('SELECT 1')], CLOSED)
+  losses.add(lost)
+  isOver = true
+  losses.add(lost)
+  expect([told, losses.early]).toEqual([[0], [lost]])
+})

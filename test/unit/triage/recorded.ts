@@ -1,0 +1,39 @@
+import type { KnownOccurrence } from '../../../src/triage/accepted/known-events.js'
+import type { FindingsRecord, SeenDifference } from '../../../src/triage/findings.js'
+import type { Finding } from '../../../src/triage/investigate/finding.js'
+
+export const FROM = { workload: 'a.sql', seed: '0', index: 0 }
+
+/** What became of the differences of a case. */
+export class Recorded implements FindingsRecord {
+  readonly findings: Finding[] = []
+  readonly causes: string[] = []
+  readonly known: KnownOccurrence[] = []
+  readonly doubts: string[] = []
+  readonly unfollowed: string[] = []
+  /** The steps of the differences that a finding explains. */
+  readonly explained: (number | undefined)[] = []
+  readonly explainedKinds: string[] = []
+
+  finding(finding: Finding, cause: string): void {
+    this.findings.push(finding)
+    this.causes.push(cause)
+  }
+
+  accepted(known: KnownOccurrence): void {
+    this.known.push(known)
+  }
+
+  nothing(because: string): void {
+    this.doubts.push(because)
+  }
+
+  seen(_: unknown, text: string): void {
+    this.unfollowed.push(text)
+  }
+
+  again(_id: string, { difference }: SeenDifference): void {
+    this.explained.push(difference.mismatch.stepIndex)
+    this.explainedKinds.push(difference.key.kind)
+  }
+}

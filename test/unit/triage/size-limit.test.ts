@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import type { MismatchKind } from '../../../src/model/verdict.js'
+import { covers } from '../../../src/triage/accepted/covers.js'
+import { differenceKeyOf } from '../../../src/triage/identity/difference-key.js'
+import { findingFacts } from '../../../src/triage/identity/finding-facts.js'
+import { fingerprint, signatureLines } from '../../../src/triage/identity/fingerprint.js'
+import { evidenceOf, integers } from '../oracles/evidence.js'
+import { accepted } from './accepted.js'
+
+/** The answers to one query, where the subject gives fewer rows. */
+function rowsLost(wanted: number, got: number) {
+  const [reference, subject] = [wanted, got].map((count) => ({
+    answers: [{ outcomes: [integers(...new Array<string>(count).fill('0'))] }],
+  }))
+  if (!reference || !subject) throw new Error('both sides answer')
+  const evidence = evidenceOf(reference, subject)
+  const texts = { stepIndex: 0, summary: '', reference: '', subject: '', ignored: [] }
+  const mismatch = { kind: 'mismatch', mismatch: 'row-count' as MismatchKind, ...texts } as const
+  const facts = findingFacts(differential, mismatch, { evidence })
+  const sighting = differenceKeyOf('differential', mismatch, { evidence, types: new Map() })
+  return { id: fingerprint(facts), circumstances: signatureLines(facts)[2], sighting }
+}
+
+const ONE_OF_TWO = rowsLost(2, 1)
+const CUT = rowsLost(1025, 1024)
+
+test('an answer that is cut at a size is another finding than a lost row, however far it was reduced', () => {
+  expect(CUT.id).not.toBe(ONE_OF_TWO.id)
+  expect(rowsLost(5000, 1024).id).toBe(CUT.id)
+  expect(rowsLost(65_536, 65_535).id).not.toBe(CUT.id)
+  expect(CUT.circumstances).toBe('cut at about 1024 rows')
+})
+
+test('a lost row keeps the name that released versions gave it', () => {
+  expect(ONE_OF_TWO.id).toBe('GE-22f153d7')
+})
+
+const MATCH = 'oracle=differential kind=row-count skeleton="FROM i1" shows="fewer rows"'
+
+test.each([
+  [`${MATCH} limit="none"`, [true, false]],
+  [`${MATCH} limit="about 1024 rows"`, [false, true]],
+  // As released versions have written it.
+  [MATCH, [true, true]],
+])('known difference %s', (match, covered) => {
+  const { known } = accepted(match)
+  expect([ONE_OF_TWO, CUT].map(({ sighting }) => covers(known.match, sighting))).toEqual(covered)
+})

@@ -1,0 +1,108 @@
+import { expect, test } from 'vitest'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
+import { STALE } from '../../../src/compat/diagnoses.js'
+import type { KnownMatch } from '../../../src/model/known.js'
+import type { Outcome } from '../../../src/model/outcome.js'
+import type { Target } from '../../../src/model/target.js'
+import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
+import { type Lie, lyingTarget, wrongCells } from '../runner/lying-target.js'
+import { twoDuckDBs } from '../runner/two-duckdbs.js'
+import { lookingOn } from './looked-into.js'
+
+const two = twoDuckDBs('stale')
+const lookInto = lookingOn(two)
+const honest: Lie = () => undefined
+
+/** DuckDB as two nodes. Each session on the second one gets a lie of its own. */
+function withFollower(newLie: () => Lie): Target {
+  const leader = lyingTarget(two.honest, honest)
+  return {
+    ...leader,
+    facts: { ...leader.facts, nodes: ['leader', 'follower'] },
+    open: (node, ...rest) => {
+      const follows = node === 'follower' || node === 1
+      return lyingTarget(leader, follows ? newLie() : honest).open(node, ...rest)
+    },
+  }
+}
+
+/** It is one answer behind, so that no clock decides what the test sees. */
+function behind(): Lie {
+  const last = new Map<string, Outcome>()
+  return (sql, outcome) => {
+    const before = last.get(sql)
+    if (outcome.kind === 'rows') last.set(sql, outcome)
+    return before
+  }
+}
+
+const READS = 'SELECT i FROM t;\nSELECT max(i) FROM t;'
+const CASE = `-- @session b
+-- @node follower
+CREATE TABLE t AS SELECT 1 AS i;
+${READS}
+INSERT INTO t VALUES (2);
+${READS}
+SELECT 1.5::DOUBLE;`
+
+test('missing rows and an old value on a follower are one finding, which blames no write', async () => {
+  expect(await lookInto(CASE, honest, withFollower(behind))).toMatchObject({
+    causes: 1,
+    diagnoses: [STALE.node],
+    writes: [undefined],
+  })
+})
+
+test('stale reads hide no fault that the leader has, too', async () => {
+  const lie = wrongCells('DOUBLE', () => '7')
+  expect((await lookInto(CASE, lie, withFollower(behind))).causes).toBe(2)
+})
+
+test('a value that was never right is not stale', async () => {
+  const follower = withFollower(() => wrongCells('INTEGER', (cell) => `${Number(cell) - 1}`))
+  const { diagnoses } = await lookInto(CASE, honest, follower)
+  expect(new Set(diagnoses)).toEqual(new Set([undefined]))
+})
+
+test('old answers that the leader gives, too, are not blamed on a node', async () => {
+  const cluster = withFollower(() => honest)
+  const open: Target['open'] = (...where) => lyingTarget(cluster, behind()).open(...where)
+  const { diagnoses } = await lookInto(CASE, honest, { ...cluster, open })
+  expect(new Set(diagnoses)).toEqual(new Set([undefined]))
+})
+
+const MATCH = `oracle=differential kind=value skeleton="SELECT i1 FROM i2" cause="${STALE.node}"`
+
+test('an accepted cause covers its stale reads, and no other wrong answer to the same query', async () => {
+  const known = { issue: 'i', reason: 'r', applies: [], match: readMatch(MATCH) as KnownMatch }
+  const file = { name: 'lag', file: 'lag.sql', known, case: parseCase(CASE, 'lag.sql') }
+  const on = (text: string, lie: () => Lie) =>
+    lookInto(text, honest, withFollower(lie), undefined, new KnownDifferences([file]))
+  expect(await on(CASE, behind)).toMatchObject({ causes: 0, accepted: ['lag'] })
+  const once = CASE.slice(0, CASE.indexOf('SELECT max'))
+  expect(await on(once, () => wrongCells('INTEGER', () => '7'))).toMatchObject({
+    causes: 1,
+    accepted: [],
+  })
+})
+
+test('a match is written with its cause, and one with an unknown cause is refused', () => {
+  expect(printMatch(readMatch(MATCH) as KnownMatch)).toBe(MATCH)
+  expect(readMatch(MATCH.replace('stale', 'late'))).toBeUndefined()
+})
+
+test('a stale read that an earlier version has accepted by its smallest statement stays accepted', async () => {
+  const match = readMatch(MATCH.replace(/ cause=.*/, '')) as KnownMatch
+  const known = { issue: 'i', reason: 'r', applies: [], match }
+  const file = { name: 'old', file: 'old.sql', known, case: parseCase(CASE, 'old.sql') }
+  const read = 'SELECT i FROM t WHERE i < 9;'
+  const text = `${CASE.slice(0, CASE.indexOf(READS))}${read}\nUPDATE t SET i = 0;\n${read}`
+  const follower = withFollower(() => {
+    const lie = behind()
+    return (sql, outcome) => (/^SELECT \w+ FROM t/.test(sql) ? lie('any read', outcome) : undefined)
+  })
+  expect(
+    await lookInto(text, honest, follower, undefined, new KnownDifferences([file])),
+  ).toMatchObject({ causes: 0, accepted: ['old'] })
+})
