@@ -80,6 +80,8 @@ export interface Oracle {
   readonly requires?: readonly Capability[]
   /** The oracle needs only the subject's history, so it also works without a reference. */
   readonly judgesSubjectAlone?: boolean
+  /** A mismatch that it also finds in the reference's history is a DuckDB bug, reported as upstream. Needs `judgesSubjectAlone`. */
+  readonly reportsUpstream?: boolean
   /** It works out what a reference would answer. Beside a reference it is used only if the user names it. */
   readonly standsForReference?: boolean
   /** An oracle of the user gets answers as they were sent, in place of values as text. */
