@@ -3,6 +3,7 @@ import type { Program } from './client.js'
 import type { NodeAction } from './node-control.js'
 import type { Plan } from './plan.js'
 import type { Capability } from './profile.js'
+import type { SharedSql } from './shared-sql.js'
 
 export const DUCKLAKE_VERSIONS = ['1.0', '1.1'] as const
 
@@ -11,6 +12,8 @@ export type DuckLakeVersion = (typeof DUCKLAKE_VERSIONS)[number]
 /** What a workload may use while it generates: the subject's capabilities, but not which product it is. */
 export interface WorkloadContext {
   readonly supports: (capability: Capability) => boolean
+  /** The types, functions and syntax that both sides support. Default: those of the bundled DuckDB. */
+  readonly sql?: SharedSql
   /** The most steps that a plan should have. */
   readonly maxSteps: number
   /** The number of concurrent clients, and of their commits in total, where the user has set them. */
@@ -29,6 +32,14 @@ export interface WorkloadContext {
   readonly faults?: readonly string[]
   /** How much a guidance file wants a statement, from 0 to 1, so that a workload can draw another one. */
   readonly wanted?: (sql: string) => number
+}
+
+/** Removes the column types that one of the sides cannot create or return. */
+export function filterSharedTypes<Type extends { readonly name: string }>(
+  types: readonly Type[],
+  { sql }: Pick<WorkloadContext, 'sql'>,
+): readonly Type[] {
+  return types.filter(({ name }) => !sql?.missingTypes.has(name))
 }
 
 /** A named source of plans. Generation does no I/O. */

@@ -53,6 +53,24 @@ SubstringFor <- 'FOR' Expression
 PositionExpression <- 'POSITION' Parens(BaseExpression 'IN' BaseExpression)
 `
 
+/** Query syntax that DuckDB 2.0 added, so that the guard and the reducer can parse it. */
+const DUCKDB_2 = `
+JoinClause <- TypedJoin / RegularJoinClause / JoinWithoutOnClause
+TypedJoin <- 'JOIN' 'BY' Parens('TYPE' ColLabel) TableRef JoinQualifier
+JoinQualifier <- OnClause / UsingClause / NearestRows
+NearestRows <- ('APPROX' / 'EXACT')? 'NEAREST' NumberLiteral? 'BY' ('DISTANCE' / 'SIMILARITY') Expression
+UsingKey <- 'USING' 'KEY' Parens(List(Expression))
+RowType <- (RowOrStruct ColIdTypeList) / ('TUPLE' Parens(List(Type)))
+StringOperator <- '^@' / '||' / '~*' / '!~*'
+SubstringExpression <- ('SUBSTRING' Parens(SubstringArguments)) / ('OVERLAY' Parens(OverlayOperands))
+OverlayOperands <- Expression 'PLACING' Expression 'FROM' Expression ('FOR' Expression)?
+`
+
+/** Adds the query syntax of DuckDB 2.0 to an older grammar. */
+export function withNewerSyntax(duckdb: string): string {
+  return duckdb.includes("'NEAREST'") ? duckdb : `${duckdb}\n${DUCKDB_2}`
+}
+
 /** Adds the syntax of PostgreSQL's clients to DuckDB's grammar. Both are texts in DuckDB's notation. */
 export function withPostgresStatements(duckdb: string): string {
   const [head, ...rest] = duckdb.split(/^Statement\s*<-/m)

@@ -4,6 +4,7 @@ import {
   type Dice,
   drawPresent,
   drawValue,
+  filterSharedTypes,
   freshNumber,
   literal,
   plainColumns,
@@ -40,7 +41,9 @@ const COMMON = [
 ]
 
 export function drawType(world: DeliveryPlanState, dice: Dice): ScalarType {
-  const type = dice.chance(1, 2) ? columnType(dice.pick(COMMON)) : dice.pick(COLUMN_TYPES)
+  const type = dice.chance(1, 2)
+    ? columnType(dice.pick(COMMON))
+    : dice.pick(filterSharedTypes(COLUMN_TYPES, world.context))
   reach(world, type.feature)
   return type
 }

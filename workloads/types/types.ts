@@ -4,6 +4,7 @@ import {
   type Dice,
   defineWorkload,
   drawValue,
+  filterSharedTypes,
   literal,
   NUL_TEXT,
   newScript,
@@ -89,7 +90,7 @@ export const types = defineWorkload({
       begin: (dice) => ({
         context,
         script: newScript([{ name: 'a', node: 'any' }]),
-        waiting: shuffled(COLUMN_TYPES, dice),
+        waiting: shuffled(filterSharedTypes(COLUMN_TYPES, context), dice),
         statements: 0,
       }),
       intents: [{ weight: 1, act: nextTypes }],

@@ -122,8 +122,10 @@ async function setGlobal(admin: DuckDBConnection, { global, environment }: Insta
   if (asked.length === 0) return
   const listed = async (sql: string) =>
     (await admin.runAndReadAll(sql)).getRows().map(([name]) => String(name))
-  const known = new Set(await listed('SELECT name FROM duckdb_settings()'))
-  for (const [name, value] of asked.filter(([name]) => known.has(name) || !environment)) {
+  for (const [name, value] of asked) {
+    // duckdb_settings() is no help here: DuckDB 2.0 does not list its debug settings.
+    const read = `SELECT current_setting(${quoteString(name)})`
+    if (environment && !(await listed(read).catch(() => undefined))) continue
     const text =
       name === 'disabled_optimizers' && value === ALL_OPTIMIZERS
         ? (await listed("SELECT name FROM duckdb_optimizers() WHERE name <> 'extension'")).join()

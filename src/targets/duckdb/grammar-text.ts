@@ -1,6 +1,7 @@
 import { open, readdir } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
+import { withNewerSyntax } from '../../sql/dialect-grammar.js'
 
 const RULE_IN_IT = Buffer.from('SelectStatementInternal <- ')
 const CHUNK_BYTES = 1 << 22
@@ -14,7 +15,7 @@ export async function duckdbGrammarText(): Promise<string | undefined> {
     const names = await readdir(folder).catch(() => [])
     for (const name of names.filter((file) => LIBRARY.test(file))) {
       const text = await textIn(join(folder, name)).catch(() => undefined)
-      if (text !== undefined) return text
+      if (text !== undefined) return withNewerSyntax(text)
     }
   }
   return undefined

@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { additions } from '../../../config/find-config.js'
 import { earlierRun, isByUrl } from '../../../config/settings.js'
 import type { TargetSpec } from '../../../config/target-spec.js'
+import { probeSharedSql } from '../../../probe/shared-sql.js'
 import { stoppedBy } from '../../../report/conclusion.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import type { EventBody } from '../../../report/events.js'
@@ -31,7 +32,7 @@ import { type RunRecord, reportersOf, reportRun } from '../../output/record.js'
 import { trialSettings } from '../../registry.js'
 import type { LakeRunSides } from '../../sides/lake-run.js'
 import { supportedOracles, supportedWorkloads } from '../../sides/supported.js'
-import { clock } from '../../surroundings.js'
+import { clock, nextScope } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
 import { applyBaselineRules, createBaselineJudge } from './baseline.js'
@@ -161,6 +162,11 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
   const able = supportedWorkloads(workloads, { noun: 'workload', sides, withoutClient }, emit)
   const judges = supportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
+  const sql = await probeSharedSql(sides, nextScope)
+  if (sql.missingTypes.size > 0) {
+    const detail = `skipping types that one side cannot return: ${[...sql.missingTypes].join(', ')}`
+    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+  }
   const end = await runCampaign(
     asking(sides),
     {
@@ -177,6 +183,7 @@ async function campaign(parts: Parts): Promise<CampaignEnd> {
       endsAsBefore: earlier ? endsAsIn(readEvents(join(earlier, EVENTS_FILE))) : undefined,
       context: {
         supports: supportsOf(sides.profile).has,
+        sql,
         maxSteps: STEPS_MAX,
         clients: search,
         ducklake: search.ducklake,
