@@ -1,192 +1,291 @@
-import type { AlterTableCmd, AlterTableStmt, ColumnDef, Constraint, IndexStmt } from 'libpg-query'
-import { quoteString } from '../../../sql/identifiers.js'
+import type { AlterTableCmd, AlterTableStmt, ColumnDef, Constraint } from 'libpg-query'
+import { type Column, editColumn, printColumn, readType } from './columns.js'
+import { printColumnList, readConstraint, type TableConstraint } from './constraints.js'
+import type { Context } from './context.js'
+import { editDefault } from './defaults.js'
+import { dropIndex, OMITTED_OBJECT } from './indexes.js'
+import { identifier } from './names.js'
+import { printCreateIndex, type Redefinition, redefineTable } from './redefine.js'
 import {
   createSequence,
-  editColumn,
-  type Origin,
+  dropSequence,
+  nextValue,
   sequenceName,
   sequenceOptions,
-} from './columns.js'
-import { identifier, namesIn } from './names.js'
-import { as, type BothTexts, bothTexts, type Range, type Source } from './source.js'
-import { type Index, keyOf, type Table, type Tables } from './tables.js'
+} from './sequences.js'
+import {
+  as,
+  type BothTexts,
+  joinTexts,
+  type Range,
+  type Source,
+  type Translation,
+} from './source.js'
+import { changeColumn, type Index, type Table } from './tables.js'
 
-/** What becomes of a statement: texts to run, and why parts of it are left out. */
-export type Translation = readonly (BothTexts | string)[]
-
-interface Command extends Range {
-  /** As it is written. */
-  readonly table: string
-  readonly known: Table | undefined
-  readonly node: AlterTableStmt
+/** Translates each action of an ALTER TABLE separately, because DuckDB takes one at a time. */
+export function alterTable(source: Source, node: AlterTableStmt, context: Context): Translation {
+  const begin = source.nameEnd(source.at(node.relation?.location))
+  return source.parts(begin - 1, source.tokens.length).flatMap((range, at) => {
+    const cmd = node.objtype === 'OBJECT_TABLE' ? as('AlterTableCmd', node.cmds?.[at]) : undefined
+    const words = source.tokens.slice(range.from, range.from + 2).map(({ text }) => text)
+    const translation = cmd && new Action(source, { ...range, node, cmd }, context).translate()
+    return translation ?? `only PostgreSQL has ${words.join(' ').toUpperCase()}`
+  })
 }
 
-/** What DuckDB alters as PostgreSQL does. */
-const SHARED = /^AT_(?:ColumnDefault|DropNotNull|SetNotNull|DropColumn|AlterColumnType)$/
+interface ActionPlace extends Range {
+  readonly node: AlterTableStmt
+  readonly cmd: AlterTableCmd
+}
 
-/** Changes of tables that are there. DuckDB takes one at a time, and fewer kinds of them. */
-export class Alterations {
+type Change = Pick<Redefinition, 'method' | 'values'> & {
+  readonly statements?: readonly BothTexts[]
+}
+
+const TEXT_TYPE = /^(?:character varying|varchar|text)\b[^[]*$/i
+const LITERAL = /^(?:-?[\d.]+|'[^']*'|NULL)$/i
+
+class Action {
+  /** Undefined if the input has not defined the table. The action is then sent without workarounds. */
+  private readonly table: Table | undefined
+  private readonly written: string
+  /** The column or constraint that the action names. */
+  private readonly name: string
+  private readonly column: Column | undefined
+
   constructor(
-    private readonly tables: Tables,
-    private readonly origin: Origin,
-  ) {}
+    private readonly source: Source,
+    private readonly place: ActionPlace,
+    private readonly context: Context,
+  ) {
+    const { node, cmd } = place
+    this.table = context.tables.find(node.relation)
+    this.written = source.name(node.relation?.location)
+    const name = cmd.name ?? as('ColumnDef', cmd.def)?.colname ?? ''
+    this.column = this.table?.columns.find((one) => one.name.toLowerCase() === name.toLowerCase())
+    this.name = this.column?.name ?? name
+  }
 
-  alterTable(source: Source, node: AlterTableStmt): Translation {
-    const { relation, cmds = [] } = node
-    const table = source.name(relation?.location)
-    const known = this.tables.get(keyOf(relation))
-    const begin = source.nameEnd(source.at(relation?.location))
-    return source.parts(begin - 1, source.tokens.length).flatMap((range, at) => {
-      const cmd = as('AlterTableCmd', cmds[at])
-      const place = { ...range, table, known, node }
-      const isTable = node.objtype === 'OBJECT_TABLE'
-      const texts = cmd && isTable ? this.command(source, cmd, place) : undefined
-      const words = source.tokens.slice(range.from, range.from + 2).map(({ text }) => text)
-      return texts ?? `only PostgreSQL has ${words.join(' ').toUpperCase()}`
+  /** Returns undefined for an action without an equivalent. */
+  translate(): Translation | undefined {
+    const { subtype, def } = this.place.cmd
+    const [constraint = {}, column = {}] = [as('Constraint', def), as('ColumnDef', def)]
+    switch (subtype) {
+      case 'AT_AddColumn':
+        return this.addColumn(column)
+      case 'AT_DropColumn':
+        return this.dropColumn()
+      case 'AT_AlterColumnType':
+        return this.changeType(column)
+      case 'AT_ColumnDefault':
+        return this.changeDefault()
+      case 'AT_AddIdentity':
+        return this.addIdentity(constraint)
+      case 'AT_SetNotNull':
+      case 'AT_DropNotNull':
+        return this.applyToColumn(
+          { isRequired: subtype === 'AT_SetNotNull' },
+          { method: 'without-indexes' },
+        )
+      case 'AT_AddConstraint':
+        return this.addConstraint(constraint)
+      case 'AT_DropConstraint':
+        return this.dropConstraint()
+      default:
+        return undefined
+    }
+  }
+
+  /** DuckDB adds a column with a default, but without constraints. */
+  private addColumn(def: ColumnDef): Translation {
+    const { source, place, context, table } = this
+    const { column, constraints } = editColumn(
+      source,
+      { def, to: place.to, relation: place.node.relation },
+      context,
+    )
+    const { sequence, isRequired, generated } = column
+    const add = this.print(
+      'ADD COLUMN',
+      place.cmd.missing_ok && 'IF NOT EXISTS',
+      printColumn({ ...column, isRequired: false }),
+    )
+    if (this.column) return [add]
+    const kept = constraints.filter(({ isOmitted }) => !isOmitted)
+    if (!table && (generated || kept.length > 0))
+      return ['adds a column with constraints to a table whose definition is not known']
+    // DuckDB fills a computed default with an UPDATE, after which the transaction cannot alter the table.
+    const updates = context.session.isInTransaction && !LITERAL.test(column.default?.sql ?? 'NULL')
+    const isInPlace = !generated && kept.length === 0 && !updates
+    return [
+      ...(sequence ? [createSequence(sequence)] : []),
+      ...this.apply(
+        (old) => ({
+          ...old,
+          columns: [...old.columns, column],
+          constraints: [...old.constraints, ...constraints],
+        }),
+        {
+          method: !isInPlace ? 'rebuild' : isRequired ? 'without-indexes' : 'direct',
+          statements: isRequired
+            ? [add, this.print(`ALTER COLUMN ${column.written} SET NOT NULL`)]
+            : [add],
+        },
+      ),
+    ]
+  }
+
+  /** PostgreSQL also drops the column's indexes, constraints and sequence. */
+  private dropColumn(): Translation {
+    const { table, column, name } = this
+    if (!table || !column) return [this.printAsWritten()]
+    const survives = ({ columns }: Index | TableConstraint): boolean => !columns.includes(name)
+    const after = {
+      ...table,
+      columns: table.columns.filter((one) => one !== column),
+      constraints: table.constraints.filter(survives),
+      indexes: table.indexes.filter(survives),
+    }
+    // The later columns change their position, which DuckDB does not allow for indexed ones.
+    const moved = table.columns.slice(table.columns.indexOf(column)).map((one) => one.name)
+    return [
+      ...this.apply(() => after, {
+        method: column.sequence ? 'rebuild' : this.chooseMethod(moved),
+      }),
+      ...(column.sequence ? [dropSequence(column.sequence)] : []),
+    ]
+  }
+
+  private changeType({ typeName = {}, raw_default: using }: ColumnDef): Translation {
+    const { source, place, column, name } = this
+    const type = readType(source, typeName)
+    const method = this.chooseMethod([name])
+    if (
+      method === 'rebuild' &&
+      !using &&
+      TEXT_TYPE.test(column?.type ?? '') &&
+      TEXT_TYPE.test(type.type)
+    ) {
+      // DuckDB has one type for text of any length, so it gets a statement that changes no data.
+      const { sql, postgres = sql } = this.printAsWritten()
+      const statements = [
+        { sql: `COMMENT ON COLUMN ${this.written}.${identifier(name)} IS NULL`, postgres },
+      ]
+      return this.applyToColumn(type, { method: 'direct', statements })
+    }
+    const value = source.written({ from: source.find(/^USING$/, place.from) + 1, to: place.to })
+    return this.applyToColumn(type, { method, values: using && new Map([[name, value]]) })
+  }
+
+  private changeDefault(): Translation {
+    const { source, place, name, context } = this
+    const expression = place.cmd.def
+    const sequence = { name: sequenceName(place.node.relation, name), options: '' }
+    const change = expression
+      ? editDefault(
+          source,
+          { ...place, expression, sequence, type: this.column?.type ?? '' },
+          context,
+        )
+      : {}
+    return this.setDefault(change)
+  }
+
+  private addIdentity({ options }: Constraint): Translation {
+    const sequence = {
+      name: sequenceName(this.place.node.relation, this.name, options),
+      options: sequenceOptions(this.source, options, this.place.to - 1),
+    }
+    return this.setDefault({ sequence, default: { sql: nextValue(sequence) } })
+  }
+
+  private setDefault(change: Pick<Column, 'default' | 'sequence'>): Translation {
+    const verb = change.default ? 'SET' : 'DROP'
+    const statements = [
+      this.print(`ALTER COLUMN ${identifier(this.name)} ${verb} DEFAULT`, change.default),
+    ]
+    return [
+      ...(change.sequence ? [createSequence(change.sequence)] : []),
+      ...this.applyToColumn({ default: undefined, ...change }, { method: 'direct', statements }),
+    ]
+  }
+
+  private addConstraint(constraint: Constraint): Translation | undefined {
+    const { source, place, context, table, written } = this
+    const added = readConstraint(
+      source,
+      { ...place, constraint, relation: place.node.relation },
+      context,
+    )
+    if (!added) return undefined
+    const { kind, name, columns } = added
+    const isOmitted =
+      added.isOmitted ||
+      kind === 'FOREIGN KEY' ||
+      constraint.indexname !== undefined ||
+      (kind === 'CHECK' &&
+        (!table || constraint.skip_validation === true || context.session.isFailing))
+    const add = (old: Table): Table => ({
+      ...old,
+      constraints: [...old.constraints, { ...added, isOmitted }],
+    })
+    if (isOmitted) {
+      if (table) context.tables.save(add(table))
+      return [`only PostgreSQL adds ${kind} to a table that is there`]
+    }
+    if (kind !== 'UNIQUE')
+      return this.apply(add, { method: kind === 'CHECK' ? 'rebuild' : 'without-indexes' })
+    const index = { name, columns, isUnique: true, keys: { sql: printColumnList(columns) } }
+    const statements = printCreateIndex({ written }, index)
+    return this.apply((old) => ({ ...old, indexes: [...old.indexes, index] }), {
+      method: 'direct',
+      statements,
     })
   }
 
-  private command(source: Source, cmd: AlterTableCmd, place: Command): Translation | undefined {
-    const { subtype = '', name = '', def } = cmd
-    const { table, known, node } = place
-    const [constraint, column] = [as('Constraint', def), as('ColumnDef', def)]
-    if (subtype === 'AT_AddConstraint' && constraint)
-      return this.constraint(source, constraint, place)
-    if (subtype === 'AT_AddColumn' && column) return addColumn(source, column, place)
-    if (subtype === 'AT_AddIdentity') {
-      const options = sequenceOptions(source, constraint?.options, place.to - 1)
-      const sequence = { name: sequenceName(node.relation, name, constraint?.options), options }
-      const next = `SET DEFAULT nextval(${quoteString(sequence.name)})`
-      const sql = `ALTER TABLE ${table} ALTER COLUMN ${identifier(name)} ${next}`
-      return [createSequence(sequence), { sql }]
-    }
-    if (subtype === 'AT_DropConstraint') return dropIndex(known, name, table)
-    if (!SHARED.test(subtype)) return undefined
-    const text = altered(source, place)
-    if (subtype === 'AT_AlterColumnType' && isStillText(known, name, column)) {
-      // DuckDB has one type for texts of any length, so there is nothing to change.
-      const nothing = `COMMENT ON COLUMN ${table}.${identifier(name)} IS NULL`
-      return [{ sql: nothing, postgres: text.postgres ?? text.sql }]
-    }
-    if (subtype === 'AT_ColumnDefault') return [text]
-    if (subtype !== 'AT_DropColumn' || !this.origin.isPostgres || !known?.indexes.length)
-      return this.withoutIndexes(place, [text])
-    const optional = { sql: `ALTER TABLE ${table} ALTER COLUMN ${identifier(name)} DROP NOT NULL` }
-    return [
-      'DuckDB drops no column of a table with indexes',
-      ...this.withoutIndexes(place, [optional]),
-    ]
+  private dropConstraint(): Translation | undefined {
+    const { table, name, context } = this
+    const index = table?.indexes.find((one) => one.name === name)
+    if (table && index) return dropIndex(table, index, context)
+    const dropped = table?.constraints.find((one) => one.name === name)
+    if (!table || !dropped) return undefined
+    const after = { ...table, constraints: table.constraints.filter((one) => one !== dropped) }
+    if (!dropped.isOmitted) return this.apply(() => after, { method: 'rebuild' })
+    context.tables.save(after)
+    return [OMITTED_OBJECT]
   }
 
-  /** DuckDB adds a primary key to a table that is there, and has an index in place of other unique constraints. */
-  private constraint(source: Source, constraint: Constraint, place: Command): Translation {
-    const { contype, conname, keys, indexname } = constraint
-    const kind = contype?.replace('CONSTR_', '').replace('FOREIGN', 'FOREIGN KEY')
-    if (indexname !== undefined || !keys || !/PRIMARY|UNIQUE/.test(kind ?? ''))
-      return [`only PostgreSQL adds ${kind} to a table that is there`]
-    if (place.known) place.known.hasKey = true
-    if (kind === 'PRIMARY') return this.withoutIndexes(place, [altered(source, place)])
-    const open = source.find(/^UNIQUE$/, place.from) + 1
-    const columns = source.written({ from: open, to: source.parts(open).at(-1)?.to ?? open }).sql
-    const name = conname ?? `${place.node.relation?.relname}_key`
-    return [addIndex(place, { name, isUnique: true, columns: `${columns})`, turn: 1 })]
+  /** A constraint on one of the columns blocks the change. */
+  private chooseMethod(affected: readonly string[]): Redefinition['method'] {
+    const blockers = this.table?.constraints.filter(({ isOmitted }) => !isOmitted) ?? []
+    const isBlocked = blockers.some(({ columns }) => columns.some((one) => affected.includes(one)))
+    return isBlocked ? 'rebuild' : 'without-indexes'
   }
 
-  /** An index changes no answer, so one that DuckDB cannot make is left out. */
-  createIndex(source: Source, node: IndexStmt): Translation {
-    const { relation, accessMethod, whereClause, indexParams = [], unique: isUnique = false } = node
-    if (accessMethod !== 'btree') return [`only PostgreSQL has ${accessMethod} indexes`]
-    const isPlain = !whereClause && !node.indexIncludingParams && !node.nulls_not_distinct
-    if (!isPlain || JSON.stringify(indexParams).includes('"opclass"'))
-      return ['only PostgreSQL has indexes with WHERE, INCLUDE or an operator class']
-    const known = this.tables.get(keyOf(relation))
-    if (known?.isView) return ['only PostgreSQL has indexes on views']
-    const on = source.find(/^ON$/)
-    const nameEnd = source.nameEnd(source.at(relation?.location))
-    const open = source.word(nameEnd) === 'USING' ? nameEnd + 2 : nameEnd
-    const close = source.parts(open).at(-1)?.to ?? open
-    const name = node.idxname ?? `${relation?.relname}_idx`
-    if (node.idxname === undefined) source.insert(on, ` ${identifier(name)}`)
-    source.replace({ from: on + 1, to: source.at(relation?.location) }, '')
-    source.replace({ from: nameEnd, to: open }, '')
-    source.replace({ from: close + 1, to: source.tokens.length }, '')
-    const columns = source.written({ from: open, to: close + 1 }).sql
-    known?.indexes.push({ name, isUnique, columns, turn: 1 })
-    return [source.written()]
+  private applyToColumn(fields: Partial<Column>, change: Change): Translation {
+    if (!this.column) return change.statements ?? [this.printAsWritten()]
+    return this.apply((old) => changeColumn(old, this.name, fields), change)
   }
 
-  /** DuckDB changes no table that has an index. What was written for PostgreSQL does not know that. */
-  private withoutIndexes({ table, known }: Command, texts: readonly BothTexts[]): Translation {
-    if (!known || !this.origin.isPostgres) return texts
-    const before = known.indexes.splice(0)
-    return [
-      ...before.map((index) => ({ sql: `DROP INDEX ${indexName(index, table)}` })),
-      ...texts,
-      // A name cannot be given twice in one transaction.
-      ...before.map((index) => addIndex({ table, known }, { ...index, turn: index.turn + 1 })),
-    ]
+  private apply(redefine: (old: Table) => Table, change: Change): Translation {
+    const { table: before, context } = this
+    const { statements = [this.printAsWritten()] } = change
+    return before
+      ? redefineTable({ ...change, before, after: redefine(before), statements }, context)
+      : statements
   }
-}
 
-function altered(source: Source, { table, node, ...range }: Command): BothTexts {
-  const head = `ALTER TABLE ${node.missing_ok ? 'IF EXISTS ' : ''}${table}`
-  const { sql, postgres = sql } = source.written(range)
-  return bothTexts(`${head} ${sql}`, `${head} ${postgres}`)
-}
-
-function addIndex({ table, known }: Pick<Command, 'table' | 'known'>, index: Index): BothTexts {
-  known?.indexes.push(index)
-  const name = indexName(index, '')
-  return {
-    sql: `CREATE ${index.isUnique ? 'UNIQUE ' : ''}INDEX ${name} ON ${table} ${index.columns}`,
+  private printAsWritten(): BothTexts {
+    return this.print(this.source.written(this.place))
   }
-}
 
-/** With the schema of its table, where it has one. */
-function indexName({ name, turn }: Index, table: string): string {
-  const schema = /^.*\./.exec(table)?.[0] ?? ''
-  return schema + identifier(turn === 1 ? name : `${name}_${turn}`)
-}
-
-export function dropIndex(
-  table: Table | undefined,
-  name: string,
-  written: string,
-): Translation | undefined {
-  const at = table?.indexes.findIndex((index) => index.name === name) ?? -1
-  const [index] = at < 0 ? [] : (table?.indexes.splice(at, 1) ?? [])
-  return index && [{ sql: `DROP INDEX ${indexName(index, written)}` }]
-}
-
-function isStillText(table: Table | undefined, name: string, def: ColumnDef | undefined): boolean {
-  const before = table?.columns.find((column) => column.name === name)?.type
-  const isText = /^(?:character|char|varchar|text|bpchar)\b/i.test(before ?? '')
-  return isText && /^(?:varchar|text|bpchar)$/.test(namesIn(def?.typeName?.names).at(-1) ?? '')
-}
-
-/** DuckDB adds a column with a default and nothing else. The rest follows. */
-function addColumn(source: Source, def: ColumnDef, place: Command): Translation {
-  const { table, node, known, ...range } = place
-  const { relation } = node
-  const kinds: string[] = []
-  const sequence = editColumn(source, { def, to: range.to, relation }, ({ contype = '' }) => {
-    kinds.push(contype)
-    return contype !== 'CONSTR_DEFAULT'
-  })
-  const name = identifier(def.colname ?? '')
-  const isUnique = kinds.includes('CONSTR_UNIQUE')
-  const index = {
-    name: `${relation?.relname}_${def.colname}_key`,
-    isUnique,
-    columns: `(${name})`,
-    turn: 1,
+  private print(...action: Parameters<typeof joinTexts>[0]): BothTexts {
+    return joinTexts([
+      'ALTER TABLE',
+      this.place.node.missing_ok && 'IF EXISTS',
+      this.written,
+      ...action,
+    ])
   }
-  return [
-    ...(sequence ? [createSequence(sequence)] : []),
-    altered(source, place),
-    ...(kinds.includes('CONSTR_NOTNULL')
-      ? [{ sql: `ALTER TABLE ${table} ALTER COLUMN ${name} SET NOT NULL` }]
-      : []),
-    ...(isUnique ? [addIndex({ table, known }, index)] : []),
-  ]
 }

@@ -1,5 +1,4 @@
 import type { A_Const, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-query'
-import { closingBracket } from '../../../sql/brackets.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { namesIn } from './names.js'
 import { as, has, type Source } from './source.js'
@@ -52,24 +51,6 @@ export function editBytes(source: Source): void {
 }
 
 const BYTES = { isList: false, isBytes: true, hasZone: false }
-
-/** PostgreSQL gives `numeric` for an average or a part of a date. It is asked for the type that DuckDB gives. */
-export function editResults(source: Source, { targetList = [], distinctClause }: SelectStmt): void {
-  // Behind DISTINCT, ORDER BY has to repeat a result word for word.
-  for (const target of distinctClause ? [] : targetList) {
-    const call = as('FuncCall', as('ResTarget', target)?.val)
-    const [name, from] = [namesIn(call?.funcname).at(-1), source.at(call?.location)]
-    if (name === 'avg') source.insert(from, ' 1::float8 *', 'postgres')
-    if (name !== 'extract' && name !== 'date_part') continue
-    const field = as('A_Const', call?.args?.[0])?.sval?.sval
-    const type = /epoch|julian/i.test(field ?? '') ? 'float8' : 'int8'
-    // DuckDB drops the fraction of seconds and milliseconds, which a cast would round.
-    const hasFraction = field === undefined || /^(?:s|ms|millis)/i.test(field)
-    if (hasFraction) source.insert(from, ' trunc(', 'postgres')
-    const end = closingBracket(source.tokens, source.nameEnd(from)) + 1
-    source.insert(end, `${hasFraction ? ')' : ''}::${type}`, 'postgres')
-  }
-}
 
 /** To DuckDB, `B'101'` is a text that begins with a `b`. */
 function editBits(source: Source, { bsval, location }: A_Const): void {

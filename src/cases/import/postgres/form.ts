@@ -3,8 +3,8 @@ const PIECES =
   /"[^"]*"|--[^\n]*|\/\*[\s\S]*?\*\/|'(?:[^']|'')*'|(?<![\w.$]|\w\()\d+(?:\.\d+)?(?!\w)/g
 
 const PLAIN = /^\s*(?:select|insert|update|delete|with|begin|commit|rollback)\b/i
-/** Places in GROUP BY, strings that dollars or backslashes write, and texts with several statements. */
-const DEPENDS_ON_VALUES = /[;\\]|\$\D|\bgroup\s+by\s+\d/i
+/** Positions in GROUP BY, date fields, strings that dollars or backslashes write, and texts with several statements. */
+const DEPENDS_ON_VALUES = /[;\\]|\$\D|\bgroup\s+by\s+\d|\b(?:date_part|extract)\b/i
 
 /**
  * A query or change with the same value in place of each, so that many statements of an application have one form. It is
@@ -14,7 +14,7 @@ export function formOf(sql: string): string | undefined {
   if (!PLAIN.test(sql) || DEPENDS_ON_VALUES.test(sql)) return undefined
   return sql.replace(PIECES, (piece) => {
     if (piece.startsWith("'")) return likeIt(piece)
-    return /^\d/.test(piece) ? '0' : piece
+    return /^\d/.test(piece) ? piece.replaceAll(/\d+/g, '0') : piece
   })
 }
 

@@ -1,6 +1,7 @@
 import type { Node } from 'libpg-query'
-import { quoteIdentifier } from '../../../sql/identifiers.js'
-import type { Source } from './source.js'
+import { identifierName, quoteIdentifier } from '../../../sql/identifiers.js'
+import { tokenize } from '../../../sql/lexer.js'
+import { type BothTexts, bothTexts, findNodes, Source } from './source.js'
 
 /** Keywords of DuckDB that are ordinary names in PostgreSQL. */
 const ONLY_DUCKDB =
@@ -33,6 +34,32 @@ export function namesIn(list: readonly Node[] = []): readonly string[] {
   return list.flatMap((node) => ('String' in node ? [node.String.sval ?? ''] : []))
 }
 
+/** Quotes a name if either dialect requires it. */
 export function identifier(name: string): string {
-  return /^[a-z_][a-z0-9_]*$/.test(name) ? name : quoteIdentifier(name)
+  const isPlain = /^[a-z_][a-z0-9_]*$/.test(name) && !ONLY_DUCKDB.test(name)
+  return isPlain && Source.read(`DROP TABLE ${name}`) ? name : quoteIdentifier(name)
+}
+
+/** The distinct columns that an expression reads. */
+export function columnsIn(tree: unknown): readonly string[] {
+  return [
+    ...new Set(findNodes('ColumnRef', tree).flatMap(({ fields }) => namesIn(fields).slice(-1))),
+  ]
+}
+
+/** Replaces a column's name in a fragment. Functions and types with the same name stay. */
+export function renameColumnIn(
+  { sql, postgres = sql }: BothTexts,
+  from: string,
+  to: string,
+): BothTexts {
+  const rename = (fragment: string): string =>
+    tokenize(fragment)
+      .map(({ kind, text }, at, tokens) => {
+        const name = kind === 'quoted-identifier' ? identifierName(text) : text.toLowerCase()
+        const isColumn = tokens[at + 1]?.text !== '(' && tokens[at - 1]?.text !== '::'
+        return name === from && isColumn ? identifier(to) : text
+      })
+      .join('')
+  return bothTexts(rename(sql), rename(postgres))
 }

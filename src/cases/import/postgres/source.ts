@@ -12,6 +12,9 @@ export interface BothTexts {
   readonly postgres?: string
 }
 
+/** The statements to run in place of one input statement, and the reasons why it or a part of it is skipped. */
+export type Translation = readonly (BothTexts | string)[]
+
 export type Tag = Node extends infer One ? (One extends unknown ? keyof One : never) : never
 export type NodeOf<T extends Tag> = Extract<Node, Readonly<Record<T, unknown>>>[T]
 
@@ -34,7 +37,7 @@ interface SidedEdit extends TextEdit {
 
 /** A statement as PostgreSQL's parser reads it, and the changes to its text. */
 export class Source {
-  private readonly edits: SidedEdit[] = []
+  private edits: SidedEdit[] = []
   /** By its offset in bytes, which is how the parser names a place: the index of each token. */
   private readonly byLocation = new Map<number, number>()
 
@@ -93,7 +96,22 @@ export class Source {
     if (!first || !last || to <= from) return
     // What is taken out leaves no space behind it.
     const start = text === '' && before ? endOf(before) : first.start
-    this.edits.push({ start, end: endOf(last), text, side })
+    const end = endOf(last)
+    // The new text supersedes earlier replacements inside its range.
+    if (side === 'both' && text !== '')
+      this.edits = this.edits.filter(
+        (edit) => edit.start < start || edit.end > end || edit.start === edit.end,
+      )
+    this.edits.push({ start, end, text, side })
+  }
+
+  /** Removes the parts of a list that are not kept, each with one comma. */
+  removeParts(parts: readonly Range[], isKept: readonly boolean[], side: Side = 'both'): void {
+    const first = isKept.indexOf(true)
+    for (const [at, { from, to }] of parts.entries()) {
+      const range = at < first ? { from, to: to + 1 } : { from: from - (at === 0 ? 0 : 1), to }
+      if (isKept[at] === false) this.replace(range, '', side)
+    }
   }
 
   /** Puts a text directly behind the token before this index. */
@@ -133,6 +151,30 @@ export class Source {
 
 export function bothTexts(sql: string, postgres: string): BothTexts {
   return sql === postgres ? { sql } : { sql, postgres }
+}
+
+/** Joins fragments for each dialect. A plain string is the same in both. */
+export function joinTexts(
+  parts: readonly (BothTexts | string | false | undefined)[],
+  separator = ' ',
+): BothTexts {
+  const texts = parts.flatMap((part): BothTexts[] =>
+    part ? [typeof part === 'string' ? { sql: part } : part] : [],
+  )
+  return bothTexts(
+    texts.map(({ sql }) => sql).join(separator),
+    texts.map(({ sql, postgres = sql }) => postgres).join(separator),
+  )
+}
+
+/** All nodes of one kind in a tree. */
+export function findNodes<T extends Tag>(tag: T, tree: unknown): readonly NodeOf<T>[] {
+  const found: NodeOf<T>[] = []
+  has(tree, (name, value) => {
+    if (name === tag) found.push(value as NodeOf<T>)
+    return false
+  })
+  return found
 }
 
 function endOf({ start, text }: Token): number {

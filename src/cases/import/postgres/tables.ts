@@ -1,202 +1,122 @@
-import type { ColumnDef, CreateStmt, InsertStmt, Node, RangeVar } from 'libpg-query'
-import { closingBracket } from '../../../sql/brackets.js'
+import type { RangeVar } from 'libpg-query'
 import { identifierName } from '../../../sql/identifiers.js'
-import { createSequence, editColumn, isLeftOut, type Origin, type Sequence } from './columns.js'
-import { literalFor } from './expressions.js'
-import { namesIn } from './names.js'
-import { as, type BothTexts, bothTexts, type Range, type Source } from './source.js'
-import { endOfType, nameOf } from './types.js'
+import { significantTokens } from '../../../sql/lexer.js'
+import { statementKind } from '../../../sql/statement-kind.js'
+import type { Column } from './columns.js'
+import type { TableConstraint } from './constraints.js'
+import { identifier } from './names.js'
+import type { SessionState } from './session-state.js'
+import type { BothTexts } from './source.js'
 
-interface Column {
-  readonly name: string
-  readonly text: BothTexts
-  readonly type: string
-  readonly isList: boolean
-  readonly isBytes: boolean
-  readonly hasZone: boolean
-  readonly isGenerated: boolean
-}
-
-/** A unique constraint that is added to a table is one, too. */
+/** An index, or a unique constraint that was added to an existing table. */
 export interface Index {
-  /** As the file calls it. */
   readonly name: string
   readonly isUnique: boolean
-  /** What stands behind the name of the table. */
-  readonly columns: string
-  /** DuckDB changes no table that has an index, and gives no name twice in a transaction. */
-  readonly turn: number
+  readonly columns: readonly string[]
+  /** The parenthesized key list. Undefined if the index exists only in the input. */
+  readonly keys: BothTexts | undefined
 }
 
 export interface Table {
+  readonly key: string
+  readonly name: string
+  /** The name to use in generated statements. */
+  readonly written: string
+  readonly isTemporary?: boolean
   readonly columns: readonly Column[]
-  hasKey: boolean
-  readonly sequences: readonly string[]
-  readonly indexes: Index[]
-  readonly isView?: true
+  readonly constraints: readonly TableConstraint[]
+  readonly indexes: readonly Index[]
+  /** Set for a view: its CREATE statement, and the keys of the tables that it reads. */
+  readonly view?: { readonly create: BothTexts; readonly reads: readonly string[] }
 }
 
-export function keyOf({ schemaname, relname = '' }: RangeVar = {}): string {
-  return nameOf(schemaname === undefined ? [relname] : [schemaname, relname])
-}
-
-/** The tables that a file has made so far. */
+/** The definitions of the tables and views that an input has created so far. */
 export class Tables {
   private readonly all = new Map<string, Table>()
 
-  constructor(private readonly origin: Origin) {}
+  constructor(private readonly session: () => SessionState) {}
 
-  get(key: string): Table | undefined {
-    return this.all.get(key)
-  }
-
-  set(key: string, table: Table): void {
-    this.all.set(key, table)
-  }
-
-  drop(key: string): Table | undefined {
-    const table = this.all.get(key)
-    this.all.delete(key)
-    return table
-  }
-
-  /** The table that has an index of this name. */
-  withIndex(name: string): Table | undefined {
-    return [...this.all.values()].find(({ indexes }) =>
-      indexes.some((index) => index.name === name),
+  /** Resolves a name through the session's search path. A new table goes into the first schema. */
+  keyOf({ catalogname, schemaname, relname = '' }: RangeVar = {}, isNew = false): string {
+    const schemas = schemaname ? [schemaname] : [...this.session().searchPath, 'public']
+    const keys = schemas.map((schema) =>
+      [catalogname, schema.replace(/^(?:main|\$user)$/, 'public'), relname.toLowerCase()].join('.'),
     )
+    return keys.find((key) => isNew || this.all.has(key)) ?? keys[0] ?? relname
   }
 
-  /** Whether a statement names the type of bytes or such a column. In `INSERT ... VALUES` each value has its column. */
-  meansBytes({ tokens, tree }: Source): boolean {
-    if (!tokens.some(({ text }) => text.startsWith("'\\x"))) return false
-    if (as('SelectStmt', as('InsertStmt', tree)?.selectStmt)?.valuesLists) return false
-    const columns = [...this.all.values()].flatMap((table) => table.columns)
-    const names = ['bytea', ...columns.flatMap(({ name, isBytes }) => (isBytes ? [name] : []))]
-    const nameIn = (text: string) =>
-      text.startsWith('"') ? identifierName(text) : text.toLowerCase()
-    return tokens.some(({ text }) => names.includes(nameIn(text)))
-  }
-
-  /** `CREATE TABLE` with what DuckDB has of it, behind the sequences of its columns. */
-  create(source: Source, node: CreateStmt): readonly BothTexts[] {
-    const { relation, tableElts = [] } = node
-    const open = source.nameEnd(source.at(relation?.location))
-    const isListed = source.word(open) === '(' && !node.ofTypename
-    const close = isListed ? closingBracket(source.tokens, open) : open - 1
-    const parts = isListed ? source.parts(open) : []
-    const sequences: Sequence[] = []
-    const columns: Column[] = []
-    const isKept = parts.map((part, at) => {
-      const constraint = as('Constraint', tableElts[at])
-      if (constraint) return !isLeftOut(constraint, this.origin)
-      const def = as('ColumnDef', tableElts[at])
-      if (!def) return false
-      const place = { def, to: part.to, relation }
-      const sequence = editColumn(source, place, (one) => isLeftOut(one, this.origin))
-      if (sequence) sequences.push(sequence)
-      columns.push(columnOf(source, def, part))
-      return true
-    })
-    const parents = [...(node.inhRelations ?? []), ...tableElts].flatMap((one) =>
-      this.columnsOf(one),
+  /** `written` is adapted to the given name, which is known to resolve in the current session. */
+  find(relation: RangeVar | undefined): Table | undefined {
+    const table = this.all.get(this.keyOf(relation))
+    if (!table) return undefined
+    const parts = [relation?.catalogname, relation?.schemaname].flatMap((part) =>
+      part ? identifier(part) : [],
     )
-    takeOut(source, parts, isKept)
-    source.replace({ from: close + 1, to: source.tokens.length }, '')
-    const hasKey = /"CONSTR_(?:PRIMARY|UNIQUE)"/.test(JSON.stringify(tableElts))
-    const all = [...parents, ...columns]
-    this.all.set(keyOf(relation), {
-      ...{ columns: all, hasKey, sequences: sequences.map(({ name }) => name), indexes: [] },
-    })
-    const made = sequences.map(createSequence)
-    if (parents.length === 0) return [...made, source.written()]
-    const head = source.written({ from: 0, to: open }).sql
-    const others = parts
-      .filter((_, at) => isKept[at] && as('Constraint', tableElts[at]))
-      .map((part) => source.written(part))
-    const list = [...all.map(({ text }) => text), ...others]
-    const withList = (texts: readonly string[]) => `${head} (\n    ${texts.join(',\n    ')}\n)`
-    const postgres = withList(list.map((one) => one.postgres ?? one.sql))
-    return [...made, bothTexts(withList(list.map(({ sql }) => sql)), postgres)]
-  }
-
-  /** The columns of a parent, or of a table that `LIKE` names: the text does not repeat them. */
-  private columnsOf(node: Node): readonly Column[] {
-    const table = as('RangeVar', node) ?? as('TableLikeClause', node)?.relation
-    return table ? (this.all.get(keyOf(table))?.columns ?? []) : []
-  }
-
-  /** Rewrites lists and bytes in `INSERT INTO t VALUES ...`, and leaves out the values of generated columns. */
-  insert(source: Source, { relation, cols = [], selectStmt, onConflictClause }: InsertStmt): void {
-    const table = this.all.get(keyOf(relation))
-    if (!table) return
-    // Without a key nothing can be in conflict, and DuckDB asks for one.
-    if (onConflictClause && !onConflictClause.infer && !table.hasKey) {
-      const from = source.find(/^ON$/)
-      const to = source.find(/^NOTHING$/, from) + 1
-      source.replace({ from, to }, '', 'duckdb')
+    return {
+      ...table,
+      written: [...parts, table.written.slice(qualifierOf(table).length)].join('.'),
     }
-    const named = cols.map((node) => as('ResTarget', node)?.name)
-    const columns =
-      cols.length === 0
-        ? table.columns
-        : named.map((name) => table.columns.find((column) => column.name === name))
-    if (
-      !columns.some(
-        (column) => column?.isList || column?.isBytes || column?.hasZone || column?.isGenerated,
-      )
-    )
-      return
-    const rows = as('SelectStmt', selectStmt)?.valuesLists ?? []
-    const isKept = columns.map((column) => !column?.isGenerated)
-    const afterName = source.nameEnd(source.at(relation?.location))
-    if (cols.length > 0) takeOut(source, source.parts(afterName), isKept, 'duckdb')
-    let open = source.find(/^VALUES$/) + 1
-    for (const row of rows) {
-      const parts = source.parts(open)
-      const items = as('List', row)?.items ?? []
-      for (const [at, item] of items.entries()) {
-        const [column, part] = [columns[at], parts[at]]
-        const constant = as('A_Const', item)?.sval?.sval
-        const value = column && constant !== undefined ? literalFor(constant, column) : undefined
-        const cast = column?.isList ? `::${column.type}` : ''
-        if (value && part) source.replace(part, value.text + cast, value.side)
-      }
-      takeOut(source, parts, isKept, 'duckdb')
-      open = closingBracket(source.tokens, open) + 2
+  }
+
+  /** Finds an index and its table. An index is in the schema of its table. */
+  findIndex(name: RangeVar = {}): { readonly table: Table; readonly index: Index } | undefined {
+    const isNamed = (index: Index): boolean => index.name === name.relname
+    for (const candidate of this.list().filter(({ indexes }) => indexes.some(isNamed))) {
+      const table = this.find({ ...name, relname: candidate.name })
+      const index = table?.indexes.find(isNamed)
+      if (table && index) return { table, index }
     }
+    return undefined
+  }
+
+  list(): readonly Table[] {
+    return [...this.all.values()]
+  }
+
+  save(table: Table): void {
+    this.session().define(this.all, table.key, table)
+  }
+
+  remove({ key }: Pick<Table, 'key'>): void {
+    this.session().define(this.all, key, undefined)
+  }
+
+  /** The views that read a table, directly or not, in the order of their creation. */
+  findViewsOn({ key }: Table): readonly Table[] {
+    const keys = new Set([key])
+    return this.list().filter(
+      (one) => one.view?.reads.some((read) => keys.has(read)) && keys.add(one.key),
+    )
+  }
+
+  /** Forgets the tables that a statement in DuckDB's own syntax may redefine, so that none is rebuilt from a stale definition. */
+  forgetChangedBy(sql: string): void {
+    const kind = statementKind(sql)
+    if (!/^(?:USE|DETACH|(?:ALTER|CREATE|DROP) (?:TABLE|INDEX))/.test(kind)) return
+    const names = new Set(
+      significantTokens(sql).map(({ text }) => identifierName(text).toLowerCase()),
+    )
+    for (const table of this.list())
+      if (!kind.includes(' ') || names.has(table.name.toLowerCase())) this.remove(table)
   }
 }
 
-function columnOf(source: Source, def: ColumnDef, part: Range): Column {
-  const { colname = '', typeName, constraints } = def
-  const name = namesIn(typeName?.names).at(-1)
-  const type = typeName && { from: source.at(typeName.location), to: endOfType(source, typeName) }
+/** The schema of a table with its dot, or nothing. */
+export function qualifierOf({ written }: Pick<Table, 'written'>): string {
+  return /^(?:(?:"(?:[^"]|"")*"|[^."]+)\.)*/.exec(written)?.[0] ?? ''
+}
+
+export function hasKey({ constraints, indexes }: Table): boolean {
+  return (
+    constraints.some(
+      ({ kind, isOmitted }) => !isOmitted && (kind === 'PRIMARY KEY' || kind === 'UNIQUE'),
+    ) || indexes.some(({ isUnique, keys }) => isUnique && keys)
+  )
+}
+
+export function changeColumn(table: Table, name: string, change: Partial<Column>): Table {
   return {
-    name: colname,
-    text: source.written(part),
-    type: type ? source.written(type).sql : 'text',
-    isList: typeName?.arrayBounds !== undefined,
-    isBytes: name === 'bytea',
-    hasZone: name === 'timestamptz',
-    isGenerated: JSON.stringify(constraints ?? []).includes('"CONSTR_GENERATED"'),
-  }
-}
-
-/** Takes out the parts of a list that are not kept, each with one comma. */
-function takeOut(
-  source: Source,
-  parts: readonly Range[],
-  isKept: readonly boolean[],
-  side: 'both' | 'duckdb' = 'both',
-): void {
-  const first = isKept.indexOf(true)
-  for (const [at, { from, to }] of parts.entries()) {
-    if (isKept[at] !== false) continue
-    source.replace(
-      at < first ? { from, to: to + 1 } : { from: from - (at === 0 ? 0 : 1), to },
-      '',
-      side,
-    )
+    ...table,
+    columns: table.columns.map((one) => (one.name === name ? { ...one, ...change } : one)),
   }
 }

@@ -1,53 +1,67 @@
-import type { A_Expr, DropStmt, Node, TransactionStmt, VariableSetStmt } from 'libpg-query'
+import type { A_Expr, Node, TransactionStmt, VariableSetStmt } from 'libpg-query'
 import { cachedByText } from '../../../sql/cached-by-text.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
 import { isOnlyOfPostgres } from '../../../targets/containment/settings.js'
-import { Alterations, dropIndex, type Translation } from './alter.js'
-import { type Origin, sequenceOptions } from './columns.js'
-import { editBytes, editExpressions, editResults } from './expressions.js'
+import { alterTable } from './alter.js'
+import { Context } from './context.js'
+import { createTable, defineView } from './create.js'
+import { dropObjects, PUBLIC_EXISTS, truncateTables } from './drop.js'
+import { alterEnum, createEnum } from './enums.js'
+import { editBytes, editExpressions } from './expressions.js'
 import { formOf } from './form.js'
+import { createIndex } from './indexes.js'
 import { namesIn, quoteNames } from './names.js'
-import { as, type BothTexts, has, type NodeOf, Source, type Tag } from './source.js'
-import { keyOf, Tables } from './tables.js'
-import { TransactionScope } from './transaction-scope.js'
-import { nameOf, Types } from './types.js'
+import type { Origin } from './origin.js'
+import { renameObject } from './rename.js'
+import { editResults, keepPostgresSemantics } from './semantics.js'
+import { sequenceOptions } from './sequences.js'
+import { SessionState } from './session-state.js'
+import {
+  as,
+  type BothTexts,
+  has,
+  type NodeOf,
+  Source,
+  type Tag,
+  type Translation,
+} from './source.js'
+import { editInsert, meansBytes } from './values.js'
 
 type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Translation }
 
 /** Statements that both have, with nothing that must be said in other words but expressions and types. */
 const SHARED: ReadonlySet<string> = new Set([
   ...['UpdateStmt', 'DeleteStmt', 'MergeStmt', 'ExplainStmt', 'ExecuteStmt', 'CallStmt'],
-  ...['CheckPointStmt', 'VacuumStmt', 'RenameStmt', 'LoadStmt', 'AlterObjectSchemaStmt'],
+  ...['CheckPointStmt', 'VacuumStmt', 'DeallocateStmt', 'LoadStmt', 'AlterObjectSchemaStmt'],
 ])
 
-/** Says PostgreSQL's statements in words that DuckDB has, too, and leaves out what only PostgreSQL has. */
+/** Translates PostgreSQL's SQL into statements that mean the same on both sides, and skips what has no equivalent. */
 export class Translator {
-  private readonly types: Types
-  private readonly tables: Tables
-  private readonly alterations: Alterations
-  private readonly scopes = new Map<string, TransactionScope>()
+  private readonly context: Context
+  private readonly sessions = new Map<string, SessionState>()
 
   /** By the form of statements that were read since the last definition. */
   private forms = newForms()
 
   constructor(private readonly origin: Origin) {
-    this.types = new Types(origin.isPostgres)
-    this.tables = new Tables(origin)
-    this.alterations = new Alterations(this.tables, origin)
+    this.context = new Context(origin)
   }
 
-  /** Translates the next text of a session. */
-  translate(sql: string, session = ''): Translation {
-    const scope =
-      this.scopes.get(session) ?? new TransactionScope((one) => this.translateCached(one))
-    this.scopes.set(session, scope)
-    return sql.includes(';') ? this.translateBatch(sql, scope) : scope.translate(sql)
+  /** Translates the next text of a session. `fails`: the input says that it fails, so it changes nothing. */
+  translate(sql: string, session = '', { fails = false } = {}): Translation {
+    const state = this.sessions.get(session) ?? new SessionState((one) => this.translateCached(one))
+    this.sessions.set(session, state)
+    this.context.session = state
+    const translate = () =>
+      sql.includes(';') ? this.translateBatch(sql, state) : state.translate(sql)
+    return fails ? state.translateFailing(translate) : translate()
   }
 
   /** Call when a session is closed or reset. */
   forget(session: string): void {
-    this.scopes.delete(session)
+    this.sessions.get(session)?.undoDefinitions()
+    this.sessions.delete(session)
   }
 
   /** An application sends few forms of statements, and most of them stay as they are. */
@@ -64,11 +78,11 @@ export class Translator {
   }
 
   /** Several statements that were sent as one text stay one. */
-  private translateBatch(sql: string, scope: TransactionScope): Translation {
+  private translateBatch(sql: string, state: SessionState): Translation {
     const slices = splitStatements(sql)
     // A function may have semicolons inside.
-    if (slices.length < 2 || Source.read(sql)) return scope.translate(sql)
-    const all = slices.flatMap(({ text }) => scope.translate(text))
+    if (slices.length < 2 || Source.read(sql)) return state.translate(sql)
+    const all = state.translateBatch(slices.map(({ text }) => text))
     const texts = all.filter((one) => typeof one !== 'string')
     const reasons = all.filter((one) => typeof one === 'string')
     const isSame =
@@ -81,23 +95,27 @@ export class Translator {
     return texts.length === 0 ? reasons : [text, ...reasons]
   }
 
-  /** Sentences for the report: which types were changed. */
+  /** Sentences for the report about how the translated schema differs from the input's. */
   remarks(): readonly string[] {
-    const changed = [...this.types.changed].map(([from, to]) => `${from} is ${to}`)
-    return changed.length === 0 ? [] : [`types that DuckDB does not have: ${changed.join(', ')}`]
+    return this.context.remarks()
   }
 
   private statement(sql: string): Translation {
     const source = Source.read(sql)
-    if (!source) return [{ sql }]
+    const { tables, types } = this.context
+    if (!source) {
+      tables.forgetChangedBy(sql)
+      return [{ sql }]
+    }
     const [[tag = '', node] = []] = Object.entries(source.tree)
     const rule = this.rules[tag as Tag] as
       | ((source: Source, node: unknown) => Translation)
       | undefined
     if (usesJsonb(source)) return ['only PostgreSQL has operators of jsonb']
-    if (!this.origin.isByHand) quoteNames(source, this.origin.isPostgres)
-    editExpressions(source, this.types)
-    if (!this.origin.isByHand && this.tables.meansBytes(source)) editBytes(source)
+    quoteNames(source, this.origin.isPostgres)
+    editExpressions(source, types)
+    if (this.origin.isPostgres) keepPostgresSemantics(source, tables)
+    if (meansBytes(source, tables)) editBytes(source)
     if (rule) return rule(source, node)
     if (SHARED.has(tag)) return [source.written()]
     const words = /^(?:CREATE|ALTER|DROP) \w+|^\w+/i.exec(
@@ -107,16 +125,17 @@ export class Translator {
   }
 
   private readonly rules: Rules = {
-    CreateStmt: (source, node) => this.tables.create(source, node),
-    AlterTableStmt: (source, node) => this.alterations.alterTable(source, node),
-    IndexStmt: (source, node) => this.alterations.createIndex(source, node),
+    CreateStmt: (source, node) => createTable(source, node, this.context),
+    AlterTableStmt: (source, node) => alterTable(source, node, this.context),
+    RenameStmt: (source, node) => renameObject(source, node, this.context),
+    IndexStmt: (source, node) => createIndex(source, node, this.context),
     InsertStmt: (source, node) => {
-      this.tables.insert(source, node)
+      editInsert(source, node, this.context.tables)
       return [source.written()]
     },
     SelectStmt: (source, node) => {
       const { targetList: [only, ...others] = [], fromClause } = node
-      if (!this.origin.isByHand) editResults(source, node)
+      editResults(source, node, this.origin)
       // `SELECT setval(...)`, and `SELECT * FROM pg_restore_relation_stats(...)` as pg_dump 18 writes it.
       const from = as('List', as('RangeFunction', fromClause?.[0])?.functions?.[0])?.items?.[0]
       const call = as('FuncCall', fromClause ? from : as('ResTarget', only)?.val)
@@ -140,24 +159,10 @@ export class Translator {
       if (argtypes) source.replace({ from: open, to: source.find(/^AS$/) }, '', 'duckdb')
       return [source.written()]
     },
-    DeallocateStmt: (source, { isall }) =>
-      isall ? ['only PostgreSQL has DEALLOCATE ALL'] : [source.written()],
-    DropStmt: (source, node) => this.drop(source, node),
-    TruncateStmt: (source, { relations = [], restart_seqs, behavior }) => [
-      ...relations.map((one) => ({
-        sql: `TRUNCATE ${source.name(as('RangeVar', one)?.location)}`,
-      })),
-      ...(restart_seqs
-        ? [
-            'only PostgreSQL has RESTART IDENTITY: the tables are emptied, but their sequences continue',
-          ]
-        : []),
-      ...(behavior === 'DROP_CASCADE'
-        ? ['only PostgreSQL has TRUNCATE CASCADE: only the named tables are emptied']
-        : []),
-    ],
+    DropStmt: (source, node) => dropObjects(source, node, this.context),
+    TruncateStmt: (source, node) => truncateTables(source, node, this.context),
     CreateSchemaStmt: (source, { schemaname, authrole }) => {
-      if (schemaname === 'public') return [PUBLIC]
+      if (schemaname === 'public') return [PUBLIC_EXISTS]
       const from = source.find(/^AUTHORIZATION$/)
       if (authrole && schemaname) source.replace({ from, to: source.nameEnd(from + 1) }, '')
       return [source.written()]
@@ -170,22 +175,20 @@ export class Translator {
       this.origin.isPostgres ? ['only PostgreSQL has ALTER SEQUENCE'] : [source.written()],
     CommentStmt: (source) =>
       this.origin.isPostgres ? ['only PostgreSQL has comments on all objects'] : [source.written()],
-    CreateEnumStmt: (source, { typeName }) => {
-      this.types.define(namesIn(typeName), undefined)
-      return [source.written()]
-    },
+    CreateEnumStmt: (source, node) => createEnum(source, node, this.context),
+    AlterEnumStmt: (_, node) => alterEnum(node, this.context),
     CreateDomainStmt: (source, { domainname, typeName = {} }) => {
-      this.types.define(namesIn(domainname), this.types.written(source, typeName))
+      this.context.types.define(namesIn(domainname), this.context.types.written(source, typeName))
       return ['only PostgreSQL has domains; columns have the type below it']
     },
     CompositeTypeStmt: (_, { typevar }) => {
-      this.types.define([typevar?.schemaname ?? 'public', typevar?.relname ?? ''], 'text')
+      this.context.types.define([typevar?.schemaname ?? 'public', typevar?.relname ?? ''], 'text')
       return ['only PostgreSQL has such types; columns have text']
     },
-    ViewStmt: (source, { options }) => {
+    ViewStmt: (source, { options, view }) => {
       const from = source.find(/^WITH$/)
       if (options) source.replace({ from, to: source.find(/^AS$/) }, '')
-      return [source.written()]
+      return defineView(source, view, this.context)
     },
     CreateTableAsStmt: (source, { into, objtype }) => {
       const as = source.find(/^AS$/)
@@ -197,8 +200,8 @@ export class Translator {
       const data = source.tokens.findLastIndex((_, at) => source.word(at) === 'WITH')
       if (data > as && source.word(source.tokens.length - 1) === 'DATA')
         source.replace({ from: data, to: source.tokens.length }, '')
-      this.tables.set(keyOf(into?.rel), { ...VIEW, indexes: [] })
-      return [source.written()]
+      this.context.note('materialized views are plain views')
+      return defineView(source, into?.rel, this.context)
     },
   }
 
@@ -206,43 +209,14 @@ export class Translator {
     const isOther = this.origin.isPostgres && !/^(?:search_path|timezone)$/i.test(name)
     if (kind === 'VAR_SET_MULTI' || kind === 'VAR_RESET_ALL' || isOther || isOnlyOfPostgres(name))
       return ['only PostgreSQL has these settings']
+    const values = args.map((one) => as('A_Const', one)?.sval?.sval ?? '')
+    const schemas = values.filter((schema) => schema !== '' && schema !== 'pg_catalog')
+    if (/^(?:search_path|schema)$/.test(name))
+      this.context.session.searchPath = schemas.flatMap((list) => list.split(/\s*,\s*/))
     if (name !== 'search_path' || !this.origin.isPostgres) return [source.written()]
     if (kind === 'VAR_RESET' || kind === 'VAR_SET_DEFAULT') return [{ sql: 'RESET search_path' }]
-    const schemas = args
-      .map((one) => as('A_Const', one)?.sval?.sval ?? '')
-      .filter((schema) => schema !== '' && schema !== 'pg_catalog')
     if (schemas.length === 0) return ['only PostgreSQL has these settings']
     return [{ sql: `SET search_path = ${quoteString(schemas.join(','))}` }]
-  }
-
-  /** DuckDB drops one object at a time. PostgreSQL drops the sequences of a table with it. */
-  private drop(source: Source, { objects = [], removeType }: DropStmt): Translation {
-    const first = source.find(/^(?:TABLE|VIEW|INDEX|SEQUENCE|SCHEMA|TYPE)$/) + 1
-    if (first > source.tokens.length) return [`only PostgreSQL has DROP ${source.word(1)}`]
-    const exists = source.find(/^EXISTS$/, first)
-    const from = exists < source.tokens.length ? exists + 1 : first
-    const behind = source.find(/^(?:CASCADE|RESTRICT)$/, from)
-    const parts = source.parts(from - 1, behind)
-    const isDropped = (kind: string) => removeType === `OBJECT_${kind}`
-    return objects.flatMap((object, at): Translation => {
-      const names = namesIn(as('List', object)?.items ?? [object])
-      const key = nameOf(names)
-      if (isDropped('SCHEMA') && key === 'public') return [PUBLIC]
-      if (isDropped('TYPE') && this.types.isOther(key)) return ['only PostgreSQL has such types']
-      const written = source.written(parts[at]).sql
-      const name = names.at(-1) ?? ''
-      const index = isDropped('INDEX')
-        ? dropIndex(this.tables.withIndex(name), name, written)
-        : undefined
-      if (index) return index
-      const sequences = isDropped('TABLE') ? (this.tables.drop(key)?.sequences ?? []) : []
-      const head = source.written({ from: 0, to: from }).sql.replace(/ materialized /i, ' ')
-      const end = behind < source.tokens.length ? ` ${source.word(behind)}` : ''
-      return [
-        objects.length === 1 ? source.written() : { sql: `${head} ${written}${end}` },
-        ...sequences.map((sequence) => ({ sql: `DROP SEQUENCE IF EXISTS ${sequence}` })),
-      ]
-    })
   }
 }
 
@@ -261,10 +235,6 @@ function usesJsonb({ tree }: Source): boolean {
     return !namesIn(sign)[0]?.startsWith('->') && (isJsonb(lexpr) || isJsonb(rexpr))
   })
 }
-
-/** The place of the case stands for it. */
-const PUBLIC = 'is about the schema public, which is there'
-const VIEW = { columns: [], hasKey: false, sequences: [], isView: true } as const
 
 /** DuckDB has one isolation level, and no savepoints. */
 function transaction(

@@ -51,15 +51,23 @@ const DIGITS_MAX = 38
 /** `numeric` alone holds any number in PostgreSQL; in DuckDB it has three decimals. */
 const ANY_NUMBER = 'numeric(38,10)'
 
+export interface EnumType {
+  /** The name that is sent. DuckDB cannot alter a type, so each version has its own. */
+  readonly written: string
+  readonly labels: readonly string[]
+}
+
 /** The types of one file, and what was changed of them. */
 export class Types {
-  /** What domains and composite types become; an enum is itself. */
-  private readonly own = new Map<string, string | undefined>()
+  /** What domains and composite types become. */
+  private readonly own = new Map<string, string>()
+  /** The current version of each enum, by its name in the input. */
+  readonly enums = new Map<string, EnumType>()
   readonly changed = new Map<string, string>()
 
   constructor(readonly isPostgres: boolean) {}
 
-  define(names: readonly string[], becomes: string | undefined): void {
+  define(names: readonly string[], becomes: string): void {
     this.own.set(nameOf(names), becomes)
   }
 
@@ -70,11 +78,12 @@ export class Types {
 
   /** Writes a type in words that both sides have. */
   edit(source: Source, type: TypeName): void {
-    const text = this.textFor(type)
+    const version = this.enums.get(nameOf(namesIn(type.names)))?.written
+    const text = version ?? this.textFor(type)
     if (text === undefined) return
     const range = rangeOf(source, type)
     const { sql: written } = source.written(range)
-    if (!/serial/i.test(written)) this.changed.set(written.toLowerCase(), text)
+    if (!version && !/serial/i.test(written)) this.changed.set(written.toLowerCase(), text)
     source.replace(range, text)
   }
 
@@ -89,6 +98,8 @@ export class Types {
     if (this.own.has(key)) return this.own.get(key)
     const name = parts.at(-1) ?? ''
     if (name === 'numeric') return this.numeric(typmods.map(numberIn))
+    // With up to three digits, DuckDB would choose TIMESTAMP_S or TIMESTAMP_MS, which PostgreSQL does not have.
+    if (name === 'timestamp' && this.isPostgres && typmods.length > 0) return name
     if (SHARED.has(name)) return typmods.length > 0 ? WITHOUT_DIGITS[name] : undefined
     if (RENAMED[name]) return RENAMED[name]
     return this.isPostgres || ONLY_POSTGRES.test(name) ? 'text' : undefined

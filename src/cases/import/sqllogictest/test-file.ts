@@ -168,7 +168,7 @@ export class TestFile {
         return true
       case 'system':
         skips.add('runs a program of the shell', this.text(line))
-        this.result()
+        this.result(this.dialect === 'rust')
         return true
     }
     const control = run.controls[word]
@@ -193,7 +193,7 @@ export class TestFile {
     const connection = isRust ? this.settings.next() : named
     const written = this.text(line)
     const sql = isRust ? this.settings.substituted(written) : written
-    const result = this.result()
+    const result = this.result(isRust && first === 'error')
     const expect = first === 'error' ? classOfDuckDBError(result) : 'other'
     if (first === 'debug_skip') this.skipLevel += 1
     const expected = expect === 'other' ? {} : { expect }
@@ -213,8 +213,22 @@ export class TestFile {
     return /^----[ \t]*$/.test(this.lineAt())
   }
 
-  private result(): string {
-    return this.isAtResult() ? this.block().slice(1).join('\n') : ''
+  /** In sqllogictest-rs, error messages and program output may contain empty lines, and end at two of them. */
+  private result(hasParagraphs: boolean): string {
+    if (!this.isAtResult()) return ''
+    const lines = this.block().slice(1)
+    // Files in DuckDB's dialect are named .slt too, and have only one empty line before the next record.
+    while (hasParagraphs && this.lineAt(this.at + 1) !== '' && !this.beginsRecord(this.at + 1)) {
+      this.at += 1
+      lines.push('', ...this.block())
+    }
+    return lines.join('\n')
+  }
+
+  private beginsRecord(from: number): boolean {
+    let at = from
+    while (this.lineAt(at).startsWith('#')) at += 1
+    return RECORD_HEAD.test(this.lineAt(at))
   }
 
   private block(): readonly string[] {
@@ -341,6 +355,9 @@ function endsText(line: string): boolean {
 function isBetween(line: string): boolean {
   return line.trim() === '' || line.startsWith('#')
 }
+
+const RECORD_HEAD =
+  /^(?:statement (?:ok|error|count|maybe)\b|query(?: error\b|(?: [A-Z?]+(?: .*)?)?$)|(?:halt|endloop|restart|reconnect)$|(?:onlyif|skipif|include|connection|sleep|subtest|mode|require|load|system) \S+$|(?:control|(?:concurrent)?(?:loop|foreach)) \S+ \S)/
 
 const EXPECTED: ReadonlySet<string> = new Set(['ok', 'error', 'maybe', 'debug', 'debug_skip'])
 /** Any other word in this place is the name of a connection. */

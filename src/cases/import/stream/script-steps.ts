@@ -1,13 +1,10 @@
 import type { ClientSpec, SessionSpec, Step } from '../../../model/plan.js'
 import { PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
+import { detectOrigin } from '../postgres/origin.js'
 import { Translator } from '../postgres/translator.js'
 import { ScriptReader } from '../psql/script.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
-
-/** What a dump of PostgreSQL begins with. */
-const DUMP =
-  /^(?:-- PostgreSQL database (?:cluster )?dump\b|\\restrict |SELECT pg_catalog\.set_config\('search_path')/m
 
 interface ScriptOptions {
   /** The beginning of the script, which tells whether it is a dump. */
@@ -28,12 +25,11 @@ export class ScriptSteps {
   private readonly isCounted: boolean
 
   constructor(path: string, { head, fromDatabase, choice }: ScriptOptions) {
-    const isDump = DUMP.test(head)
     const asked = /^\\c(?:onnect)?\s/m.test(head) ? fromDatabase : undefined
     this.choice = choice ?? new DatabaseChoice(path, asked)
     this.isCounted = choice !== undefined
     this.script = new ScriptReader(path, this.plan, this.skips)
-    this.translator = new Translator({ isPostgres: isDump, isDump, isByHand: !isDump })
+    this.translator = new Translator(detectOrigin(head))
   }
 
   /** Reads the next whole lines. Throws UsageError with the line. */
@@ -79,7 +75,8 @@ export class ScriptSteps {
     if (step.kind === 'close') this.translator.forget(step.session)
     if (step.kind !== 'statement' || step.statement.postgres !== undefined) return [step]
     const { statement } = step
-    return this.translator.translate(statement.sql, step.session).flatMap((text) => {
+    const fails = (statement.expect ?? 'ok') !== 'ok'
+    return this.translator.translate(statement.sql, step.session, { fails }).flatMap((text) => {
       if (typeof text !== 'string') return [{ ...step, statement: { ...statement, ...text } }]
       this.skips.add(text, statement.sql)
       return []

@@ -59,7 +59,7 @@ export class TraceConverter {
     { skips, isPostgres }: ConvertOptions,
   ) {
     this.skips = skips
-    this.translator = new Translator({ isPostgres, isDump: false, isByHand: false })
+    this.translator = new Translator({ isPostgres })
   }
 
   /** Gives and forgets the steps so far, with the line of each. */
@@ -160,7 +160,8 @@ export class TraceConverter {
     }
     if (originals.length === 0) reasons.push('has no statement')
     const whole = kept.length > 1 ? `${kept.join(';\n')};` : kept.join()
-    const all = whole === '' ? [] : this.translator.translate(whole, connection)
+    const fails = record.failed !== undefined
+    const all = whole === '' ? [] : this.translator.translate(whole, connection, { fails })
     const texts = all.filter((one) => typeof one !== 'string')
     for (const reason of [...reasons, ...all.filter((one) => typeof one === 'string')])
       this.skips.add(reason, record.sql)

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { arrayOf } from '../../../../../src/cases/import/postgres/expressions.js'
 import { Translator } from '../../../../../src/cases/import/postgres/translator.js'
 
-const OF_DUMP = { isPostgres: true, isDump: true, isByHand: false }
-const BY_HAND = { isPostgres: false, isDump: false, isByHand: true }
+const OF_DUMP = { isPostgres: true }
+const BY_HAND = { isPostgres: false }
 
 /** What each statement becomes: its texts, and why parts of it are left out. */
 function translated(origin: typeof OF_DUMP, ...statements: readonly string[]) {
@@ -56,10 +56,10 @@ test('types, defaults and constraints are written as DuckDB has them', () => {
         "only PostgreSQL has domains; columns have the type below it",
       ],
       [
-        "CREATE UNLOGGED TABLE public.t (id integer NOT NULL, "a b" character varying(80) DEFAULT 'x'::character varying(80), ip text, j json, n numeric(38,10), "at" timestamp with time zone, tags text[] DEFAULT ARRAY[]::text[], CONSTRAINT c CHECK ((id > 0)))",
+        "CREATE UNLOGGED TABLE public.t (id integer NOT NULL, "a b" character varying(80) DEFAULT 'x'::character varying(80), ip text, j json, n numeric(38,10), "at" timestamp with time zone DEFAULT '2000-01-01 00:00:00+00', tags text[] DEFAULT ARRAY[]::text[], CONSTRAINT c CHECK ((id > 0)))",
       ],
       [
-        "CREATE TABLE public.u ( id integer NOT NULL, "a b" character varying(80) DEFAULT 'x'::character varying(80), ip text, j json, n numeric(38,10), "at" timestamp with time zone, tags text[] DEFAULT ARRAY[]::text[], more boolean )",
+        "CREATE TABLE public.u (id integer NOT NULL, "a b" character varying(80) DEFAULT 'x'::character varying(80), ip text, j json, n numeric(38,10), "at" timestamp with time zone DEFAULT '2000-01-01 00:00:00+00', tags text[] DEFAULT ARRAY[]::text[], more boolean, CHECK ((id > 0)))",
       ],
       [
         "CREATE UNIQUE INDEX t_key ON public.t (id)",
@@ -121,7 +121,7 @@ test.each([
     },
   ],
 ])('in a log, %s means the same on both sides', (sql, texts) => {
-  const translator = new Translator({ ...OF_DUMP, isDump: false })
+  const translator = new Translator(OF_DUMP)
   translator.translate('CREATE TABLE t (a text, b bytea, n int, d date)')
   expect(translator.translate(sql)).toMatchObject([texts])
 })
@@ -148,10 +148,10 @@ test('a table with an index is changed without it, because DuckDB changes none t
   ]
   expect(translated(OF_DUMP, ...statements).slice(1)).toEqual([
     ['CREATE UNIQUE INDEX u ON t (a)'],
-    ['DROP INDEX u', 'ALTER TABLE t ADD PRIMARY KEY (b)', 'CREATE UNIQUE INDEX u_2 ON t (a)'],
-    ['DROP INDEX u_2'],
+    ['DROP INDEX u', 'ALTER TABLE t ADD PRIMARY KEY (b)', 'CREATE UNIQUE INDEX u ON t (a)'],
+    ['DROP INDEX u'],
   ])
-  expect(translated(BY_HAND, ...statements)[2]).toEqual(['ALTER TABLE t ADD PRIMARY KEY (b)'])
+  expect(translated(BY_HAND, ...statements)).toEqual(translated(OF_DUMP, ...statements))
 })
 
 test('what applications and editors write is said in words of both sides, whatever the file', () => {
@@ -171,10 +171,10 @@ test('what applications and editors write is said in words of both sides, whatev
     [
       [
         "CREATE SEQUENCE IF NOT EXISTS public.t_id_seq",
-        "create table public.t (id integer DEFAULT nextval('public.t_id_seq') primary key, at timestamp with time zone, n varchar(5), ok bool, ip text)",
+        "create table public.t (id integer DEFAULT nextval('public.t_id_seq') primary key, "at" timestamp with time zone, n varchar(5), ok bool, ip text)",
       ],
       [
-        "INSERT INTO t (at) VALUES ('2026-01-02 03:04:05+00:00')",
+        "INSERT INTO t ("at") VALUES ('2026-01-02 03:04:05+00:00')",
       ],
       [
         "CREATE SEQUENCE IF NOT EXISTS s_id_seq START WITH 5",
@@ -210,6 +210,8 @@ test.each([
   'FROM a SEMI JOIN b USING (x)',
   'SELECT * FROM a ANTI JOIN b USING (x)',
   'SHOW tables',
+  'CREATE TABLE t (a text COLLATE NOCASE)',
+  'SELECT 7 / 2 AS n ORDER BY n DESC',
   'CREATE INDEX i ON t (a)',
 ])('what is DuckDB’s own stays as it is: %s', (sql) => {
   expect(new Translator(BY_HAND).translate(sql)).toEqual([{ sql }])
@@ -245,9 +247,9 @@ test.each([
   expect(new Translator(OF_DUMP).translate(sql)).toEqual([{ sql }])
 })
 
-test('seconds are truncated on both sides', () => {
+test('a script for DuckDB truncates seconds on both sides', () => {
   expect(
-    new Translator(OF_DUMP).translate('SELECT extract(second FROM d) AS s FROM t'),
+    new Translator(BY_HAND).translate('SELECT extract(second FROM d) AS s FROM t'),
   ).toMatchObject([{ postgres: 'SELECT trunc( extract(second FROM d))::int8 AS s FROM t' }])
 })
 

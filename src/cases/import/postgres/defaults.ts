@@ -1,0 +1,107 @@
+import type { Node } from 'libpg-query'
+import { closingBracket } from '../../../sql/brackets.js'
+import type { Column } from './columns.js'
+import { callsOwnFunction } from './constraints.js'
+import type { Context } from './context.js'
+import { literalFor } from './expressions.js'
+import { namesIn } from './names.js'
+import { nextValue, type Sequence } from './sequences.js'
+import { as, findNodes, type Range, type Source } from './source.js'
+
+/** The range is that of the whole clause. */
+interface DefaultPlace extends Range {
+  readonly expression: Node | undefined
+  /** The column's type; empty if it is not known. */
+  readonly type: string
+  /** The sequence from which random values are derived. */
+  readonly sequence: Sequence
+}
+
+const CLOCKS: readonly (readonly [name: RegExp, type: string, literal: string])[] = [
+  [
+    /^(?:now|(?:current|get_current|transaction|statement|clock)_timestamp)$/,
+    'TIMESTAMPTZ',
+    "'2000-01-01 00:00:00+00'",
+  ],
+  [/^localtimestamp$/, 'TIMESTAMP', "'2000-01-01 00:00:00'"],
+  [/^(?:current_date|today)$/, 'DATE', "'2000-01-01'"],
+  [/^current_time$/, 'TIMETZ', "'00:00:00+00'"],
+  [/^localtime$/, 'TIME', "'00:00:00'"],
+  [/^timeofday$/, 'TEXT', "'2000-01-01 00:00:00+00'"],
+]
+const RANDOM = /^(?:random|gen_random_uuid|uuid(?:v[47])?|uuid_generate_v(?:1|1mc|4|7))$/
+
+/**
+ * Makes a DEFAULT clause deterministic, so that both sides store the same rows. Omitting the clause would not do:
+ * inserts rely on it for NOT NULL columns and keys.
+ */
+export function editDefault(
+  source: Source,
+  place: DefaultPlace,
+  context: Context,
+): Pick<Column, 'default' | 'sequence'> {
+  const { expression, type, sequence } = place
+  const value = { from: source.find(/^DEFAULT$/, place.from) + 1, to: place.to }
+  const calls = findCalls(source, expression)
+  if (calls.some(({ name, isUnknown }) => isUnknown && !RANDOM.test(name) && !findClock(name))) {
+    context.note('defaults that call a user-defined or session function are omitted')
+    source.replace(place, '')
+    return {}
+  }
+  for (const { name, from, to } of calls) {
+    const [, clockType, literal] = findClock(name) ?? []
+    if (literal) {
+      // DuckDB adds a column with a bare literal in one step, and any other with an UPDATE.
+      const isBare = from === value.from && to === value.to && /^(?:timestamp|date)/i.test(type)
+      source.replace({ from, to }, isBare ? literal : `${clockType} ${literal}`)
+      context.note('clock defaults are fixed at 2000-01-01')
+    } else if (RANDOM.test(name)) {
+      const next = nextValue(sequence)
+      source.replace(
+        { from, to },
+        name === 'random'
+          ? `((${next} * 618033 % 1000003)::float8 / 1000003)`
+          : `(md5(${next}::text)::uuid)`,
+      )
+      context.note('random defaults are derived from a sequence')
+    }
+  }
+  const text = as('A_Const', expression)?.sval?.sval
+  const list =
+    text && literalFor(text, { isList: type.endsWith(']'), isBytes: false, hasZone: false })
+  if (list) source.replace(value, `${list.text}::${type}`)
+  return {
+    default: source.written(value),
+    ...(calls.some(({ name }) => RANDOM.test(name)) && { sequence }),
+  }
+}
+
+function findClock(name: string): (typeof CLOCKS)[number] | undefined {
+  return CLOCKS.find(([pattern]) => pattern.test(name))
+}
+
+interface Call extends Range {
+  readonly name: string
+  /** Whether the sides may lack the function or evaluate it differently. */
+  readonly isUnknown: boolean
+}
+
+function findCalls(source: Source, expression: Node | undefined): readonly Call[] {
+  const rangeAt = (location: number | undefined): Range => {
+    const from = source.at(location)
+    const end = source.nameEnd(from)
+    return { from, to: source.word(end) === '(' ? closingBracket(source.tokens, end) + 1 : end }
+  }
+  return [
+    ...findNodes('FuncCall', expression).map(({ funcname, location }) => ({
+      ...rangeAt(location),
+      name: namesIn(funcname).at(-1) ?? '',
+      isUnknown: callsOwnFunction({ funcname }),
+    })),
+    ...findNodes('SQLValueFunction', expression).map(({ location }) => ({
+      ...rangeAt(location),
+      name: source.word(source.at(location)).toLowerCase(),
+      isUnknown: true,
+    })),
+  ]
+}

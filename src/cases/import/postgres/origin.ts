@@ -1,0 +1,26 @@
+/** What is known about an input before its first statement is translated. */
+export interface Origin {
+  /** Whether the input was written for PostgreSQL. Otherwise, SQL that is valid in both dialects has DuckDB's meaning. */
+  readonly isPostgres: boolean
+  /** Lower-case names of the tables that the input alters. DuckDB cannot alter a table that a foreign key references. */
+  readonly alteredTables?: ReadonlySet<string>
+}
+
+/** Text that pg_dump, Prisma and Alembic generate, and statements that only PostgreSQL executes. */
+const POSTGRES_MARKERS: readonly RegExp[] = [
+  /^(?:-- PostgreSQL database (?:cluster )?dump\b|\\restrict |SELECT pg_catalog\.set_config\('search_path')/m,
+  /^-- (?:Create|Alter)(?:Table|Enum)\r?$/m,
+  /^CREATE TABLE (?:\w+\.)?alembic_version\b/m,
+  /^CREATE EXTENSION\b|\bLANGUAGE '?plpgsql\b/im,
+]
+
+const ALTER_TABLE = /\bALTER\s+TABLE\s+(?:IF\s+EXISTS\s+)?(?:ONLY\s+)?(?:"?\w+"?\.)?"?(\w+)/gi
+
+/** Inspects a script, or the beginning of a large one. */
+export function detectOrigin(script: string): Origin {
+  const altered = [...script.matchAll(ALTER_TABLE)].map(([, name = '']) => name.toLowerCase())
+  return {
+    isPostgres: POSTGRES_MARKERS.some((marker) => marker.test(script)),
+    alteredTables: new Set(altered),
+  }
+}

@@ -1,0 +1,59 @@
+import type { Constraint, RangeVar } from 'libpg-query'
+import { quoteString } from '../../../sql/identifiers.js'
+import { identifier, namesIn } from './names.js'
+import { as, type BothTexts, type Source } from './source.js'
+
+/** The sequence behind a serial column, an identity or a random default. */
+export interface Sequence {
+  readonly name: string
+  readonly options: string
+}
+
+/** The name that an identity gives to its sequence, or PostgreSQL's own for a column. */
+export function sequenceName(
+  { schemaname, relname }: RangeVar = {},
+  column = '',
+  options: Constraint['options'] = [],
+): string {
+  const named = options
+    .map((one) => as('DefElem', one))
+    .find((one) => one?.defname === 'sequence_name')
+  if (named) return namesIn(as('List', named.arg)?.items).map(identifier).join('.')
+  const schema = schemaname === undefined ? '' : `${identifier(schemaname)}.`
+  return `${schema}${identifier(`${relname}_${column}_seq`)}`
+}
+
+const NOT_IN_DUCKDB = /^(?:as|cache|owned_by|sequence_name|restart)$/
+
+export function createSequence({ name, options }: Sequence): BothTexts {
+  return { sql: `CREATE SEQUENCE IF NOT EXISTS ${name} ${options}`.trim() }
+}
+
+/** The options of a sequence up to the index `end`, without those that DuckDB has not. */
+export function sequenceOptions(
+  source: Source,
+  options: Constraint['options'] = [],
+  end = source.tokens.length,
+): string {
+  if (options.length === 0) return ''
+  const all = options.flatMap((node) => as('DefElem', node) ?? [])
+  const starts = all.map(({ location }) => source.at(location))
+  for (const [at, { defname = '' }] of all.entries())
+    if (NOT_IN_DUCKDB.test(defname))
+      source.replace({ from: starts[at] ?? end, to: starts[at + 1] ?? end }, '')
+  const [from = end] = starts
+  // With the token before them, so that the first option can be left out, too.
+  const before = source.tokens[from - 1]?.text.length ?? 0
+  return source
+    .written({ from: from - 1, to: end })
+    .sql.slice(before)
+    .trim()
+}
+
+export function dropSequence({ name }: Sequence): BothTexts {
+  return { sql: `DROP SEQUENCE IF EXISTS ${name}` }
+}
+
+export function nextValue({ name }: Sequence): string {
+  return `nextval(${quoteString(name)})`
+}

@@ -1,0 +1,64 @@
+import type { InsertStmt } from 'libpg-query'
+import { closingBracket } from '../../../sql/brackets.js'
+import { identifierName } from '../../../sql/identifiers.js'
+import { literalFor } from './expressions.js'
+import { as, type Source } from './source.js'
+import { hasKey, type Tables } from './tables.js'
+
+/** Whether a statement names the type of bytes or such a column. In `INSERT ... VALUES` each value has its column. */
+export function meansBytes({ tokens, tree }: Source, tables: Tables): boolean {
+  if (!tokens.some(({ text }) => text.startsWith("'\\x"))) return false
+  if (as('SelectStmt', as('InsertStmt', tree)?.selectStmt)?.valuesLists) return false
+  const columns = tables.list().flatMap((table) => table.columns)
+  const names = ['bytea', ...columns.flatMap(({ name, isBytes }) => (isBytes ? [name] : []))]
+  const nameIn = (text: string) =>
+    text.startsWith('"') ? identifierName(text) : text.toLowerCase()
+  return tokens.some(({ text }) => names.includes(nameIn(text)))
+}
+
+/** Rewrites lists and bytes in `INSERT INTO t VALUES ...`, and leaves out the values of generated columns. */
+export function editInsert(source: Source, node: InsertStmt, tables: Tables): void {
+  const { relation, cols = [], selectStmt, onConflictClause, override } = node
+  // An identity column has become a column with a default, which accepts any value.
+  if (override === 'OVERRIDING_SYSTEM_VALUE') {
+    const from = source.find(/^OVERRIDING$/)
+    source.replace({ from, to: from + 3 }, '')
+  }
+  const table = tables.find(relation)
+  if (!table) return
+  // Without a key nothing can be in conflict, and DuckDB asks for one.
+  if (onConflictClause && !onConflictClause.infer && !hasKey(table)) {
+    const from = source.find(/^ON$/)
+    const to = source.find(/^NOTHING$/, from) + 1
+    source.replace({ from, to }, '', 'duckdb')
+  }
+  const named = cols.map((node) => as('ResTarget', node)?.name)
+  const columns =
+    cols.length === 0
+      ? table.columns
+      : named.map((name) => table.columns.find((column) => column.name === name))
+  if (
+    !columns.some(
+      (column) => column?.isList || column?.isBytes || column?.hasZone || column?.generated,
+    )
+  )
+    return
+  const rows = as('SelectStmt', selectStmt)?.valuesLists ?? []
+  const isKept = columns.map((column) => !column?.generated)
+  const afterName = source.nameEnd(source.at(relation?.location))
+  if (cols.length > 0) source.removeParts(source.parts(afterName), isKept, 'duckdb')
+  let open = source.find(/^VALUES$/) + 1
+  for (const row of rows) {
+    const parts = source.parts(open)
+    const items = as('List', row)?.items ?? []
+    for (const [at, item] of items.entries()) {
+      const [column, part] = [columns[at], parts[at]]
+      const constant = as('A_Const', item)?.sval?.sval
+      const value = column && constant !== undefined ? literalFor(constant, column) : undefined
+      const cast = column?.isList ? `::${column.type}` : ''
+      if (value && part) source.replace(part, value.text + cast, value.side)
+    }
+    source.removeParts(parts, isKept, 'duckdb')
+    open = closingBracket(source.tokens, open) + 2
+  }
+}
