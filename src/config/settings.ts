@@ -31,6 +31,7 @@ export interface TargetFlags {
   readonly extensionDir?: string
   readonly unprotected?: string
   readonly scratch?: string
+  readonly referenceCrashes?: string
   readonly wait?: string
   readonly restart?: string
   readonly serverLog?: string
@@ -52,6 +53,8 @@ export interface SideSpecs {
   readonly unprotected?: string
   /** For each side, the database that the user declared disposable. */
   readonly scratch?: Readonly<Partial<Record<'reference' | 'subject' | 'baseline', string>>>
+  /** Whether cases that crash the reference are sent to servers. */
+  readonly sendsCrashes?: boolean
   /** Set by commands that do not need to know whether the server can cancel. */
   readonly skipsCancelProbe?: boolean
   /** How long to wait for an endpoint by URL: before its first answer, and each time that it is gone. */
@@ -155,7 +158,17 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     subject: checkScratch(flags, refined) ?? scratchOf(subjectText),
     baseline: scratchOf(baselineText),
   }
-  return { ...sides, isReferenceOpen, scratch, waitMs, restart, serverLog, faults, config }
+  const crashes = readReferenceCrashes(flags)
+  return { ...sides, ...crashes, isReferenceOpen, scratch, waitMs, restart, serverLog, faults, config }
+}
+
+function readReferenceCrashes({ referenceCrashes = 'skip' }: TargetFlags): Pick<SideSpecs, 'sendsCrashes'> {
+  if (referenceCrashes === 'skip') return {}
+  if (referenceCrashes === 'send') return { sendsCrashes: true }
+  throw new UsageError(
+    `--reference-crashes must be skip or send, got "${referenceCrashes}"`,
+    'Use send only with a server that may crash.',
+  )
 }
 
 function checkScratch({ scratch }: TargetFlags, subject: TargetSpec): string | undefined {
@@ -363,6 +376,7 @@ export function targetFlags(flags: TargetFlags, config?: Config): readonly strin
     postgresDir: flagOr(flags.postgresDir, 'postgres-dir'),
     unprotected,
     scratch: flags.scratch,
+    referenceCrashes: flags.referenceCrashes,
     serverLog: flagOr(flags.serverLog, 'server-log'),
     config: flags.config,
   }).map(withoutPassword)

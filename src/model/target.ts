@@ -1,6 +1,7 @@
 import type { NodeControl } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
 import type { Driver, NodeChoice } from './plan.js'
+import type { Profile } from './profile.js'
 import type { ServerLog } from './server-report.js'
 import type { StateReport, StateUnavailable } from './state.js'
 import type { Statement } from './statement.js'
@@ -87,6 +88,8 @@ export interface Target {
   readonly control?: NodeControl
   /** Only where the user has said where it is. */
   readonly log?: ServerLog
+  /** Each plan runs on this reference first, and is not sent to this target if it crashes there. */
+  readonly crashScreen?: { readonly reference: Target; readonly profile: Profile }
   /** The canonical state of the scope on every node after all statements have ended. The reference has one node. */
   state(scope: Scope): Promise<readonly (StateReport | StateUnavailable)[]>
   /** Drops the scope's schema and everything else that the plan created under its name, and nothing else. */

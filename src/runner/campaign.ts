@@ -332,6 +332,7 @@ class Campaign {
       const run = ran.get(next)
       if (!run || hasDifference(run)) return
       cases.shift()
+      this.findings.upstream.consider(run.part.trial, next.id)
       this.report(next, run, { trial: run.part.trial, parts: [run.part], done: [] })
     }
   }

@@ -1,3 +1,4 @@
+import { clipLine } from '../model/clip.js'
 import type { CaseId } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
 import type { EventBody } from '../report/events.js'
@@ -6,9 +7,10 @@ import { stepText } from '../triage/steps-shown.js'
 import { mismatchOf, type Sides, type Trial } from '../trial/trial.js'
 import { canaryCaught } from './canary.js'
 import { lossIncidents } from './events/indeterminate-events.js'
-import { internalErrorsOf, shortText } from './internal-errors.js'
 import type { SupportedTrial } from './refusals/supported-trials.js'
 import { brokenExpectation } from './vacuous-agreement.js'
+
+const STATEMENT_SHOWN_MAX = 200
 
 interface RemarkSettings {
   readonly oracles: readonly Oracle[]
@@ -18,7 +20,6 @@ interface RemarkSettings {
 /** Reports what a run sees in its cases beside the verdicts, most of it only once. */
 export class CaseRemarks {
   private readonly features = new Set<string>()
-  private readonly internal = new Set<string>()
   /** The forms of the statements that were reported as mistakes of a workload. */
   private readonly mistakes = new Set<string>()
   private canarySent = false
@@ -42,12 +43,6 @@ export class CaseRemarks {
   private tellLosses(id: CaseId, trial: Trial): void {
     const where = `${id.workload} #${id.index}`
     for (const incident of lossIncidents(trial, this.sides, where)) this.emit(incident)
-    for (const { key, detail } of internalErrorsOf(trial.evidence)) {
-      if (this.internal.has(key)) continue
-      this.internal.add(key)
-      const target = this.sides.reference.facts.name
-      this.emit({ type: 'incident', kind: 'other', target, detail: `${where}: ${detail}` })
-    }
   }
 
   /** Reports a statement of the user's workload that must succeed and that both sides refuse, once for each form. */
@@ -58,7 +53,7 @@ export class CaseRemarks {
     const key = skeleton(step.statement.sql)
     if (this.mistakes.has(key)) return
     this.mistakes.add(key)
-    const because = `${broken.because}; it was sent ${shortText(stepText(step))}`
+    const because = `${broken.because}; it was sent ${clipLine(stepText(step), STATEMENT_SHOWN_MAX)}`
     this.emit({ type: 'case-not-run', workload, index, because, isLeftOut: false })
   }
 

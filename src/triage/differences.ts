@@ -1,3 +1,4 @@
+import { judgeSubject } from '../trial/shared-mismatches.js'
 import { ANY_STATEMENT } from '../cases/known-match-line.js'
 import { constantFault } from '../compat/symptoms.js'
 import { isOutage } from '../judge/outage.js'
@@ -141,7 +142,7 @@ class Search {
   }
 
   private judge(evidence: Evidence): Verdict {
-    return this.oracle.judge(evidence, this.options.profile)
+    return judgeSubject(this.oracle, evidence, this.options.profile)
   }
 
   /**

@@ -1,3 +1,4 @@
+import { UpstreamFindings } from './upstream.js'
 import type { LostConnection } from '../execute/execute.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
@@ -88,6 +89,7 @@ export class Findings {
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
+  readonly upstream: UpstreamFindings
   private spentMs = 0
   private lateId: string | undefined
   /** Whether the subject has ever reported a transaction. */
@@ -100,6 +102,7 @@ export class Findings {
   ) {
     const writeDown = record.seen.bind(record)
     this.losses = new Losses(sides, options.oracles, options.known, writeDown)
+    this.upstream = new UpstreamFindings(sides, options, record)
     const onStep = this.losses.answered.bind(this.losses)
     this.settings = { ...options.settings, onStep, onLost: (lost) => this.lost(lost) }
     const { before = [] } = options
@@ -126,7 +129,7 @@ export class Findings {
   }
 
   get waitingCount(): number {
-    return this.queue.size
+    return this.queue.size + this.upstream.waitingCount
   }
 
   /** Whether a wrong result, crash or hang waits for triage. */
@@ -146,6 +149,7 @@ export class Findings {
   async consider(asRun: Trial, from: CaseId, isFurther = false): Promise<JudgedPart> {
     this.isStatusTold ||= tellsStatus(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
+    this.upstream.consider(asRun, from)
     const trial = await this.withoutUnrepeated(asRun)
     const { all, blockedAt } = this.differencesIn(trial)
     const lateFrom = await this.lateFrom(all, trial, from)
@@ -231,11 +235,11 @@ export class Findings {
 
   /** Triages the most severe mismatch; returns false if none waits. `limitMs` caps its reduction. Throws TargetLost and Interrupted. */
   async next(limitMs = Number.POSITIVE_INFINITY): Promise<boolean> {
+    if (this.waitingCount === 0) return false
     const waiting = this.queue.take()
-    if (!waiting) return false
     const startedMs = this.options.nowMs()
     try {
-      await this.triage(waiting, limitMs)
+      await (waiting ? this.triage(waiting, limitMs) : this.upstream.next(limitMs))
       for (const one of this.queue.all) {
         const id = this.repeats.find(one.difference)
         if (id === undefined) continue
@@ -274,6 +278,7 @@ export class Findings {
       else this.record.again(id, waiting)
     }
     this.reportUntriaged(this.queue.all, countMax)
+    this.upstream.end()
   }
 
   /** Reports one finding for each symptom, with the smallest case. The other mismatches are logged as its occurrences. */

@@ -1,3 +1,4 @@
+import { hasCrashed } from '../trial/reference-crash.js'
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
 import { isOutage } from '../judge/outage.js'
 import { OWN_SESSION } from '../model/after-answer.js'
@@ -186,6 +187,7 @@ export class Losses {
     settings: TrialSettings,
   ): Promise<readonly WaitingDifference[]> {
     const { trial } = await foundLoss(lost, this.sides, { settings, oracles: this.oracles })
+    if (hasCrashed(trial.evidence.reference)) return []
     const { all } = differencesIn(trial, this.sides.profile, this.known)
     return all.map((difference) => ({ difference, others: all, trial, from }))
   }

@@ -41,6 +41,10 @@ export class PatientTarget implements AllMembers<Target> {
     return this.target.facts
   }
 
+  get crashScreen() {
+    return this.target.crashScreen
+  }
+
   get writersWait() {
     return this.target.writersWait
   }

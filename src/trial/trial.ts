@@ -20,6 +20,8 @@ import {
   followCommits,
   type ResolvedEvidence,
 } from './indeterminate-commits.js'
+import { buildWithheldHistory, hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
+import { judgeSubject } from './shared-mismatches.js'
 import { REPLAY_PATIENCE, type RetriedReference, retryReference } from './retry-reference.js'
 
 /** The two sides of a campaign, and what is known about the subject. */
@@ -74,7 +76,7 @@ export interface Trial {
 }
 
 /**
- * Runs one plan on both sides concurrently, in a new scope, and judges it. A plan with clients runs on the subject
+ * Runs one plan on both sides, in a new scope, and judges it. A plan with clients runs on the subject
  * first, and then on the reference in the serial order of that run.
  */
 export async function tryPlan(
@@ -100,10 +102,8 @@ export async function tryPlan(
     const trial = judged(evidence, sides, oracles)
     return lost.length > 0 ? { ...trial, lost } : trial
   }
-  const [reference, subject] = await bothOrNeither(
-    execute(plan, sides.reference, { ...asReference, isAskedLater: true }),
-    execute(plan, sides.subject, asSubject),
-  )
+  const [reference, subject] = await executeOnBoth(plan, sides, { asReference, asSubject })
+  if (hasCrashed(reference)) return judged({ plan, reference, subject }, sides, oracles)
   const { evidence, commits } = await settled({ plan, reference, subject }, sides, {
     settings,
     oracles,
@@ -116,6 +116,31 @@ export async function tryPlan(
       execute(plan, sides.reference, { ...asReference, scope: undefined, watch: undefined }),
   })
   return commits.length > 0 ? { ...trial, commits } : trial
+}
+
+/** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan. */
+async function executeOnBoth(
+  plan: Plan,
+  { reference, subject }: Sides,
+  { asReference, asSubject }: Readonly<Record<'asReference' | 'asSubject', OneSide>>,
+): Promise<[History, History]> {
+  // Observers may wait for each other, so with them the screening is a run of its own.
+  if (subject.crashScreen && !asSubject.watch) {
+    const screened = await execute(plan, reference, asReference)
+    return [screened, await execute(plan, subject, { ...asSubject, screened })]
+  }
+  const screened = await screenPlan(plan, subject, asSubject)
+  return bothOrNeither(
+    execute(plan, reference, { ...asReference, isAskedLater: true }),
+    execute(plan, subject, { ...asSubject, screened }),
+  )
+}
+
+/** Runs a plan on the target's crash screen. Concurrent clients cannot be screened: their statements depend on the target's results. */
+async function screenPlan(plan: Plan, { crashScreen }: Target, { settings, oracles }: OneSide): Promise<History | undefined> {
+  if (!crashScreen || plan.clients) return undefined
+  const { reference, profile } = crashScreen
+  return execute(plan, reference, { settings, oracles, profile, isOnlyCompared: true })
 }
 
 /** Judges with the checks that the reference has not got yet, where the subject's answers to them are a mismatch. */
@@ -228,10 +253,13 @@ function atEndOf(
 
 /** Judges evidence with every oracle that applies to it. */
 export function judged(evidence: Evidence, { profile }: Sides, oracles: readonly Oracle[]): Trial {
+  const isCrashed = !evidence.concurrent && hasCrashed(evidence.reference)
   const able = oracles.filter((oracle) => oracle.appliesTo?.(evidence, profile) ?? true)
+  const judge = (oracle: Oracle): Verdict =>
+    isCrashed ? { kind: 'inconclusive', because: REFERENCE_CRASHED, ignored: [] } : judgeSubject(oracle, evidence, profile)
   return {
     evidence,
-    verdicts: able.map((oracle) => ({ oracle, verdict: oracle.judge(evidence, profile) })),
+    verdicts: able.map((oracle) => ({ oracle, verdict: judge(oracle) })),
     notJudgedBy: oracles.filter((oracle) => !able.includes(oracle)),
   }
 }
@@ -261,10 +289,12 @@ export interface OneSide {
   readonly profile: Profile | undefined
   readonly watch?: ExecutionObserver
   readonly isAlone?: boolean
-  /** Only another history is judged by this one, so nothing is predicted for it. */
+  /** Only another history is judged by this one, so only oracles that report upstream bugs predict for it. */
   readonly isOnlyCompared?: boolean
   /** The checks of oracles that ask the subject first are left out. */
   readonly isAskedLater?: boolean
+  /** The reference's history of this plan, which saves a run on the target's crash screen. */
+  readonly screened?: History
 }
 
 /**
@@ -272,15 +302,21 @@ export interface OneSide {
  * added.
  */
 export async function execute(plan: Plan, target: Target, side: OneSide): Promise<History> {
+  const screened = side.screened ?? (await screenPlan(plan, target, side))
+  if (target.crashScreen && screened && hasCrashed(screened)) {
+    side.watch?.ended?.()
+    return buildWithheldHistory(plan, target.facts)
+  }
   const execution = executionOf(plan, target, side)
   const history = await executePlan(plan, target, execution)
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
     const settings = { ...side.settings, retriesHang: false }
     return execute(plan, target, { ...side, settings, scope: undefined })
   }
-  if (plan.clients || side.isOnlyCompared || isAbsent(target.facts)) return history
+  if (plan.clients || isAbsent(target.facts)) return history
   const predictions = new Map<string, readonly Prediction[]>()
   for (const oracle of side.oracles) {
+    if (side.isOnlyCompared && !oracle.reportsUpstream) continue
     const made = await oracle.predict?.(plan, history, evaluateInDuckDB)
     if (made) predictions.set(oracle.name, made)
   }

@@ -129,6 +129,8 @@ export const TARGETS: Flags = {
     "declare the subject's database disposable: allows a DuckLake, and DDL that can break WAL replay of a DuckDB file",
   '--unprotected <database>':
     'send statements as they are written, also to tables that goldeneye did not make; names the database of the subject',
+  '--reference-crashes <skip|send>':
+    'whether a case that crashes the reference is sent to the server (default: skip)',
   '--server-log <file>':
     "the log of the server, or a command that prints it, like 'docker logs -f --tail 0 db': what sanitizers, panics and assertions say there is a finding",
   '--restart <command>':

@@ -3,7 +3,8 @@ import type { SideSpecs } from '../../config/settings.js'
 import { isOfOthers, type TargetSpec } from '../../config/target-spec.js'
 import type { Profile } from '../../model/profile.js'
 import type { ServerLog } from '../../model/server-report.js'
-import type { Target } from '../../model/target.js'
+import { wrap } from '../../model/wrap.js'
+import { IN_PROCESS, type Target } from '../../model/target.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
 import type { EndpointCare } from '../../targets/postgres-protocol/endpoint-care.js'
@@ -68,14 +69,14 @@ export async function openSides(
     )
     const aborts = isSince2 && { statusAfterError: 'postgres' as const }
     const profile = { ...right.profile, capabilities: sharedCapabilities(left, right) }
-    const sides = { reference, subject, profile: { ...profile, unstable, ...aborts } }
+    const sides = opener.addCrashScreen({ reference, subject, profile: { ...profile, unstable, ...aborts } })
     const before = specs.baseline && (await opener.open(specs.baseline, 'baseline'))
     const lanes = [Promise.resolve<Sides>(sides)]
     const { endpoints } = right
     const { restarter } = opener
     return {
       sides,
-      baseline: before && {
+      baseline: before && opener.addCrashScreen({
         reference,
         subject: before.target,
         profile: {
@@ -84,7 +85,7 @@ export async function openSides(
           unstable,
           ...aborts,
         },
-      },
+      }),
       endpoints,
       restart: restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble)),
       lanes: (count) => {
@@ -116,6 +117,7 @@ class Opener {
   private readonly closers: (() => Promise<void>)[] = []
   /** A set, because every lane reports the same warning. */
   private readonly warnings = new Set<string>()
+  private readonly referenceIncidents = new Set<TargetIncident['kind']>()
   private readonly folder = ownFolder('goldeneye-')
   private perturbed: readonly ReferenceVariant[] | undefined
   /** As the user named it, until the subject has said which DuckDB it runs. */
@@ -224,8 +226,15 @@ class Opener {
   }
 
   private readonly onIncident = (incident: TargetIncident): void => {
-    if (incident.kind !== 'other') this.disturbances += 1
-    this.report(incident)
+    if (incident.kind === 'other') this.report(incident)
+    else if (this.reference.kind === 'duckdb' && incident.target.startsWith('reference')) {
+      // Reducing an upstream crash ends the reference many times, and that disturbs no result of the subject.
+      if (!this.referenceIncidents.has(incident.kind)) this.report(incident)
+      this.referenceIncidents.add(incident.kind)
+    } else {
+      this.disturbances += 1
+      this.report(incident)
+    }
   }
 
   async openAgain({ left, right }: BothOpened, profile: Profile, lane: number): Promise<Sides> {
@@ -233,7 +242,15 @@ class Opener {
       left.again(`reference-lane-${lane}`),
       right.again(`subject-lane-${lane}`),
     ])
-    return { reference: reference.target, subject: subject.target, profile }
+    return this.addCrashScreen({ reference: reference.target, subject: subject.target, profile })
+  }
+
+  /** Protects a server from the cases that crash standalone DuckDB. */
+  addCrashScreen(sides: Sides): Sides {
+    const { reference, subject, profile } = sides
+    const isScreened = reference.facts.address === IN_PROCESS && subject.facts.address !== IN_PROCESS
+    if (!isScreened || this.specs.sendsCrashes) return sides
+    return { ...sides, subject: wrap(subject, { crashScreen: { reference, profile } }) }
   }
 
   /** Asks both sides for the settings that answers depend on. What differs is reported once. */

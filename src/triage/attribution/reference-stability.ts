@@ -1,3 +1,4 @@
+import { judgeSubject } from '../../trial/shared-mismatches.js'
 import { unrepeatedIn, unrepeatedInAny } from '../../judge/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
@@ -73,7 +74,7 @@ export async function steadyMismatch(
   const unrepeated = unrepeatedBy(again, evidence, sides.profile)
   const judge = (subject: History, left: Unrepeated | undefined) =>
     mismatchesIn(
-      oracle.judge({ ...evidence, plan, reference, subject, unrepeated: left }, sides.profile),
+      judgeSubject(oracle, { ...evidence, plan, reference, subject, unrepeated: left }, sides.profile),
     )
   const isWhole = !hasUnrepeated({ ...evidence, unrepeated })
   const left = isWhole ? [mismatch] : judge(evidence.subject, unrepeated)

@@ -3,11 +3,11 @@
  * `unstable`: the subject does not agree with itself. `node`: another node of the subject agrees with the reference.
  * `wire`: the subject agrees when the statement is sent in another way. `version`: standalone DuckDB in the subject's
  * version answers as the subject does. `baseline`: the endpoint that the user has named as such shows it, too. `genuine`:
- * the subject differs in every run.
+ * the subject differs in every run. `upstream`: the reference has the bug itself.
  */
 export type Blame =
   | ('engine' | 'optimizer' | 'unstable' | 'node' | 'wire')
-  | ('version' | 'baseline' | 'genuine')
+  | ('version' | 'baseline' | 'upstream' | 'genuine')
 
 /**
  * Another run of the reduced case, and whether it agrees with the reference's first answer; for `version`, whether it agrees with

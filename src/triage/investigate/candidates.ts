@@ -1,3 +1,4 @@
+import { hasCrashed, REFERENCE_CRASHED } from '../../trial/reference-crash.js'
 import type { Case } from '../../model/case.js'
 import { gravityOf, isOfRows } from '../../model/gravity.js'
 import { groupBy } from '../../model/group-by.js'
@@ -134,6 +135,7 @@ function refusal(
   { signature, original }: CandidateSettings,
 ): string | undefined {
   if (isAbsent(reference.target)) return undefined
+  if (hasCrashed(reference)) return REFERENCE_CRASHED
   for (const [because, mayDiffer] of Object.entries(MAY_DIFFER))
     if (mayDiffer(plan, signature.mismatch) && !mayDiffer(original.plan, signature.mismatch))
       return because
@@ -153,7 +155,7 @@ async function askSubject(
   for (let attempt = 1; ; attempt += 1) {
     const isAlone = isAbsent(reference.target)
     const side = { settings, oracles, isAlone }
-    const subject = await execute(plan, sides.subject, { ...side, profile: undefined })
+    const subject = await execute(plan, sides.subject, { ...side, profile: undefined, screened: reference })
     const followed = await settled({ plan, reference, subject }, sides, { settings, oracles })
     let trial = judged(followed.evidence, sides, oracles)
     // A candidate may keep a value of the clock that its original rolls back or only counts.

@@ -4,7 +4,7 @@ import { internalErrors } from '../../../oracles/internal-errors/internal-errors
 import { tableModel } from '../../../oracles/table-model/table-model.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { LostConnection } from '../../../src/execute/execute.js'
-import { internalErrorsOf } from '../../../src/runner/internal-errors.js'
+import { findUpstreamBugs } from '../../../src/triage/upstream.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { mismatchOf, tryPlan } from '../../../src/trial/trial.js'
@@ -23,13 +23,11 @@ test('an internal error on both sides ends the case, and is reported once', asyn
   const { verdicts, evidence } = await tryPlan(plan, both, [differential], watched)
   expect(verdicts[0]?.verdict).toMatchObject({
     kind: 'inconclusive',
-    because: expect.stringContaining('earlier, its database was invalidated by INTERNAL Error'),
+    because: 'the case crashes the reference',
   })
   expect(lost).toEqual([])
-  const reported = internalErrorsOf(evidence).map(({ detail }) => detail)
-  expect(reported).toEqual([
-    expect.stringMatching(/ encountered; it was sent ALTER TABLE t [^\n]+$/),
-  ])
+  const reported = findUpstreamBugs({ evidence, verdicts }, duckdb).map(mismatchOf)
+  expect(reported).toMatchObject([{ mismatch: { code: 'internal-error', stepIndex: 3 } }])
   const { plan: fine } = parseCase('SELECT 1;\n', 'b.sql')
   const next = await tryPlan(fine, both, [differential], watched)
   expect(next.verdicts[0]?.verdict.kind).toBe('agree')

@@ -1,8 +1,11 @@
+import { wrap } from '../../../src/model/wrap.js'
+import { absentTarget } from '../../../src/targets/absent.js'
+import { unanswered } from '../../../src/triage/unanswered.js'
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { noOutage } from '../../../oracles/no-outage/no-outage.js'
-import { defineProgram, type Plan, statement } from '../../../src/building-blocks.js'
+import { defineProgram, type Plan, type Target, statement } from '../../../src/building-blocks.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Workload } from '../../../src/model/workload.js'
 import type { EventBody } from '../../../src/report/events.js'
@@ -36,7 +39,7 @@ const client = defineProgram({
   },
 })
 
-async function findingsOf(sent: Plan, lanes = 1) {
+async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
   const { port } = await startServer()
   const subjects: PgTarget[] = []
   // One after the other, because each probes the endpoint under the same name.
@@ -51,8 +54,8 @@ async function findingsOf(sent: Plan, lanes = 1) {
     )
   onTestFinished(async () => void (await Promise.all(subjects.map((one) => one.close()))))
   const sides = subjects.map((subject) => ({
-    reference: two.reference,
-    subject,
+    reference: mode === 'alone' ? absentTarget : two.reference,
+    subject: mode === 'screened' ? wrap<Target>(subject, { crashScreen: { reference: two.reference, profile: subject.profile } }) : subject,
     profile: subject.profile,
   }))
   const [first] = sides
@@ -68,9 +71,9 @@ async function findingsOf(sent: Plan, lanes = 1) {
       lanes: sides,
       pause: async () => undefined,
       settings: { ...two.settings, programs: new Map([[client.name, client]]) },
-      oracles: [noOutage, differential],
+      oracles: [noOutage, mode === 'alone' ? unanswered : differential],
       confirm: 1,
-      reduceBudgetMs: 0,
+      reduceBudgetMs: mode === 'screened' ? 1 : 0,
       nowMs: () => performance.now(),
       awayMsMax: 0,
       signal: new AbortController().signal,
@@ -78,14 +81,14 @@ async function findingsOf(sent: Plan, lanes = 1) {
     },
     (event) => events.push(event),
   )
-  expect(end).toMatchObject({ kind: 'lost', target: 'subject' })
+  expect(end).toMatchObject(mode === 'screened' ? { kind: 'budget' } : { kind: 'lost', target: 'subject' })
   return events.filter(({ type }) => type === 'finding-closed')
 }
 
 test.each([1, 2])(
   'the statement that invalidates the database of an endpoint is a finding, with %i cases at once',
   async (lanes) => {
-    expect(await findingsOf(plan, lanes)).toMatchObject([
+    expect(await findingsOf(plan, lanes, 'alone')).toMatchObject([
       {
         mismatch: { mismatch: 'crash', summary: 'an internal error has invalidated the database' },
         observed: expect.stringContaining('since then its database answers nothing'),
@@ -106,4 +109,14 @@ test('a database that a concurrent client invalidates is a finding, whose case h
       case: expect.stringContaining(client.name),
     },
   ])
+})
+
+test('a case that crashes the reference is upstream, and the server stays up', async () => {
+  expect(await findingsOf(plan, 1, 'screened')).toMatchObject([
+    { blame: 'upstream', status: 'confirmed', mismatch: { code: 'internal-error' } },
+  ])
+})
+
+test('without the screen, the server is lost and the crash is still upstream', async () => {
+  expect(await findingsOf(plan)).toMatchObject([{ blame: 'upstream' }])
 })

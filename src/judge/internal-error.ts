@@ -1,0 +1,53 @@
+import type { Evidence } from '../model/history.js'
+import type { Outcome } from '../model/outcome.js'
+import { agree, type Verdict } from '../model/verdict.js'
+import { defineOracle } from './define.js'
+import { describeOutcome } from './describe.js'
+
+/** Beside a reference, `differential` compares the errors of both sides. */
+export const internalErrors = defineOracle({
+  name: 'internal-errors',
+  summary: 'No statement fails with an internal error of DuckDB.',
+  judgesSubjectAlone: true,
+  standsForReference: true,
+  mayMissCanary: true,
+  judge,
+})
+
+/** Only the first one counts: it may have invalidated the database, and then all later statements fail. */
+function judge({ subject }: Evidence): Verdict {
+  for (const { stepIndex, outcomes } of subject.records) {
+    const failure = outcomes.find((one) => INTERNAL.test(messageOf(one)) || FATAL.test(messageOf(one)))
+    if (!failure) continue
+    return {
+      kind: 'mismatch',
+      mismatch: failure.kind === 'unknown' ? 'crash' : 'invariant',
+      stepIndex,
+      code: 'internal-error',
+      // The message is part of the finding's id, so that each DuckDB bug has its own.
+      facts: { detail: saidBy(failure) },
+      summary: `an internal error, ${saidBy(failure)}`,
+      reference: 'any other answer',
+      subject: describeOutcome(failure),
+      ignored: [],
+    }
+  }
+  return agree()
+}
+
+/** A server may put words of its own before DuckDB's. Its SQLSTATE says little: some send XX000 with every error. */
+const INTERNAL = /\bINTERNAL Error: /
+/** An error that invalidates the database, such as a failed checkpoint, but not the errors that follow it. */
+const FATAL = /\bFATAL Error: (?!.*because of a previous fatal error)/
+
+/** The error, also where it has invalidated the database of an endpoint, which counts as a crash. */
+function messageOf(outcome: Outcome): string {
+  if (outcome.kind === 'error') return outcome.message
+  return outcome.kind === 'unknown' && outcome.isInvalidated ? outcome.detail : ''
+}
+
+function saidBy(failure: Outcome): string {
+  const message = messageOf(failure)
+  const [, text = ''] = message.split(INTERNAL.test(message) ? INTERNAL : FATAL)
+  return (text.split('\n', 1)[0] ?? '').trim()
+}

@@ -1,0 +1,131 @@
+import { internalErrors } from '../judge/internal-error.js'
+import type { Evidence } from '../model/history.js'
+import type { CaseId } from '../model/plan.js'
+import type { Profile } from '../model/profile.js'
+import { mismatchesIn } from '../model/verdict.js'
+import { NOT_TRIAGED } from '../report/findings.js'
+import { statementKind } from '../sql/statement-kind.js'
+import { absentTarget } from '../targets/absent.js'
+import { isCrashOrInternalError, isStandalone } from '../trial/reference-crash.js'
+import { isolateReference, judgeReference } from '../trial/shared-mismatches.js'
+import type { Sides, Trial } from '../trial/trial.js'
+import { differencesIn } from './differences.js'
+import type { FindingsOptions, FindingsRecord } from './findings.js'
+import { messageTemplate } from './identity/message-template.js'
+import { culprit } from './identity/signature.js'
+import type { Finding } from './investigate/finding.js'
+import { investigate } from './investigate/investigate.js'
+import type { WaitingDifference } from './queue.js'
+import { unanswered } from './unanswered.js'
+import { buildUnreduced } from './unreduced.js'
+
+/** Lists the reference's own bugs in a trial, each as a trial with the reference as its subject. */
+export function findUpstreamBugs({ evidence, verdicts }: Trial, profile: Profile): readonly Trial[] {
+  if (evidence.concurrent || !isStandalone(evidence.reference)) return []
+  const alone = isolateReference(evidence)
+  const failed = embedFailedCheck(evidence)
+  for (const oracle of [internalErrors, unanswered]) {
+    const [verdict] = mismatchesIn(oracle.judge(failed, profile))
+    if (verdict) return [{ evidence: failed, verdicts: [{ oracle, verdict }] }]
+  }
+  return verdicts.flatMap(({ oracle }) => {
+    const [verdict] = judgeReference(oracle, evidence, profile)
+    return verdict ? [{ evidence: alone, verdicts: [{ oracle, verdict }] }] : []
+  })
+}
+
+/** If an oracle's query crashed the reference, makes that query the last step, so that it can be reduced. */
+function embedFailedCheck(evidence: Evidence): Evidence {
+  const { plan, reference } = evidence
+  const { check, outcome } = reference.checks?.find((one) => isCrashOrInternalError(one.outcome)) ?? {}
+  if (!check || !outcome) return isolateReference(evidence)
+  const { session, statement, after } = check
+  const steps = plan.steps.slice(0, after + 1)
+  const record = { stepIndex: steps.length, session, outcomes: [outcome], status: undefined, invokedNs: 0n, completedNs: 0n }
+  return isolateReference({
+    ...evidence,
+    plan: { ...plan, steps: [...steps, { kind: 'statement', session, statement }] },
+    reference: { ...reference, records: [...reference.records.slice(0, steps.length), record] },
+  })
+}
+
+/** Reduces and reports the bugs of the reference. It sends nothing to the subject, and its findings do not fail a run. */
+export class UpstreamFindings {
+  /** By symptom: the mismatches that wait for triage. */
+  private readonly waiting = new Map<string, WaitingDifference[]>()
+  /** By symptom: the id of the reported finding. */
+  private readonly ids = new Map<string, string>()
+  private readonly sides: Sides
+
+  constructor(
+    { reference, profile }: Sides,
+    private readonly options: FindingsOptions,
+    private readonly record: FindingsRecord,
+  ) {
+    this.sides = { reference: absentTarget, subject: reference, profile }
+  }
+
+  get waitingCount(): number {
+    return this.waiting.size
+  }
+
+  consider(whole: Trial, from: CaseId): void {
+    const { profile } = this.sides
+    for (const trial of findUpstreamBugs(whole, profile)) {
+      const [difference] = differencesIn(trial, profile).all
+      if (!difference) continue
+      const seen = { difference, others: [], trial, from }
+      const symptom = formatSymptom(seen)
+      const id = this.ids.get(symptom)
+      if (id !== undefined) this.record.again(id, seen)
+      else this.waiting.set(symptom, [...(this.waiting.get(symptom) ?? []), seen])
+    }
+  }
+
+  /** Triages the oldest symptom. Throws TargetLost and Interrupted. */
+  async next(limitMs: number): Promise<void> {
+    const [[seen] = []] = this.waiting.values()
+    if (!seen) return
+    const { oracle, mismatch } = seen.difference
+    const { settings, confirm, reduceBudgetMs, nowMs, signal, grammar, tell } = this.options
+    const { timeoutMs, nowNs, nextScope, checkpointsMax } = settings
+    const found = { trial: seen.trial, oracle, mismatch }
+    const result = await investigate(found, this.getOrigin(seen), this.sides, {
+      ...{ confirm, nowMs, signal, grammar, tell },
+      settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal: settings.signal },
+      oracles: [oracle],
+      reduceBudgetMs: Math.min(reduceBudgetMs, limitMs),
+      perturbed: async () => [],
+    })
+    this.report(seen, result.kind === 'finding' ? result : undefined)
+  }
+
+  /** Reports the remaining symptoms unreduced. */
+  end(): void {
+    for (const [seen] of this.waiting.values()) if (seen) this.report(seen)
+  }
+
+  private report(seen: WaitingDifference, reduced?: Finding): void {
+    const { sides, record } = this
+    const finding = reduced ?? buildUnreduced(seen, { sides, from: this.getOrigin(seen), observed: NOT_TRIAGED })
+    const sentence = `upstream: standalone DuckDB ${sides.subject.facts.version} has this bug, so the subject is not at fault`
+    const attribution = { blame: 'upstream', sentence, votes: [] } as const
+    // A crash that does not recur may have an outside cause, such as the out-of-memory killer.
+    const isDoubtful = reduced?.status === 'unconfirmed'
+    record.finding(isDoubtful ? finding : { ...finding, attribution }, finding.id, seen)
+    const symptom = formatSymptom(seen)
+    for (const other of this.waiting.get(symptom)?.slice(1) ?? []) record.again(finding.id, other)
+    this.waiting.delete(symptom)
+    if (!isDoubtful) this.ids.set(symptom, finding.id)
+  }
+
+  private getOrigin({ from }: WaitingDifference): CaseId | undefined {
+    return this.options.isFile ? undefined : from
+  }
+}
+
+function formatSymptom({ difference: { oracle, mismatch, evidence, key } }: WaitingDifference): string {
+  const { plan } = evidence
+  const shows = messageTemplate(key.shows, plan)
+  return JSON.stringify([oracle.name, mismatch.code, shows, statementKind(culprit(mismatch, plan))])
+}

@@ -1,0 +1,52 @@
+import type { History } from '../model/history.js'
+import { isSuccess, type Outcome } from '../model/outcome.js'
+import type { Plan } from '../model/plan.js'
+import { IN_PROCESS, type TargetFacts } from '../model/target.js'
+
+export const REFERENCE_CRASHED = 'the case crashes the reference'
+
+const WITHHELD: Outcome = {
+  kind: 'error',
+  errorClass: 'not-sent',
+  message: `${REFERENCE_CRASHED} (--reference-crashes send allows it)`,
+}
+
+/** Whether a history comes from a standalone DuckDB, whose bugs are upstream of any server. */
+export function isStandalone({ target }: History): boolean {
+  return target.address === IN_PROCESS
+}
+
+export function isCrashOrInternalError(outcome: Outcome | undefined): boolean {
+  return isCrash(outcome) || (outcome?.kind === 'error' && outcome.errorClass === 'internal')
+}
+
+function isCrash(outcome: Outcome | undefined): boolean {
+  return outcome?.kind === 'unknown' && outcome.reason === 'crash'
+}
+
+/**
+ * Whether a standalone DuckDB died or invalidated its database. An internal error counts unless a
+ * later result proves that the database survived it.
+ */
+export function hasCrashed(history: History): boolean {
+  if (!isStandalone(history)) return false
+  const { records, checks = [], state } = history
+  if (state.some(({ kind }) => kind !== 'unavailable')) return false
+  const ofSteps = records.flatMap(({ outcomes }) => outcomes)
+  return [ofSteps, checks.map(({ outcome }) => outcome)].some((outcomes) =>
+    outcomes.slice(outcomes.findLastIndex(isSuccess) + 1).some(isCrashOrInternalError),
+  )
+}
+
+/** Builds the history of a plan that was not sent, so that its statements count as not executed. */
+export function buildWithheldHistory({ steps }: Plan, target: TargetFacts): History {
+  const records = steps.map(({ kind, session }, stepIndex) => ({
+    stepIndex,
+    session,
+    outcomes: kind === 'statement' ? [WITHHELD] : [],
+    status: undefined,
+    invokedNs: 0n,
+    completedNs: 0n,
+  }))
+  return { target, records, state: [] }
+}
