@@ -159,10 +159,22 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     baseline: scratchOf(baselineText),
   }
   const crashes = readReferenceCrashes(flags)
-  return { ...sides, ...crashes, isReferenceOpen, scratch, waitMs, restart, serverLog, faults, config }
+  return {
+    ...sides,
+    ...crashes,
+    isReferenceOpen,
+    scratch,
+    waitMs,
+    restart,
+    serverLog,
+    faults,
+    config,
+  }
 }
 
-function readReferenceCrashes({ referenceCrashes = 'skip' }: TargetFlags): Pick<SideSpecs, 'sendsCrashes'> {
+function readReferenceCrashes({
+  referenceCrashes = 'skip',
+}: TargetFlags): Pick<SideSpecs, 'sendsCrashes'> {
   if (referenceCrashes === 'skip') return {}
   if (referenceCrashes === 'send') return { sendsCrashes: true }
   throw new UsageError(

@@ -17,7 +17,9 @@ export const internalErrors = defineOracle({
 /** Only the first one counts: it may have invalidated the database, and then all later statements fail. */
 function judge({ subject }: Evidence): Verdict {
   for (const { stepIndex, outcomes } of subject.records) {
-    const failure = outcomes.find((one) => INTERNAL.test(messageOf(one)) || FATAL.test(messageOf(one)))
+    const failure = outcomes.find(
+      (one) => INTERNAL.test(messageOf(one)) || FATAL.test(messageOf(one)),
+    )
     if (!failure) continue
     return {
       kind: 'mismatch',

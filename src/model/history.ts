@@ -46,6 +46,8 @@ export interface Evidence {
   readonly faults?: string
   /** Set once the reference has run the plan again: what it answered otherwise, so that it proves nothing. */
   readonly unrepeated?: Unrepeated
+  /** The first step at which the reference itself is wrong. The number of steps stands for the final state. */
+  readonly upstreamFrom?: number
 }
 
 /** What the reference did not repeat when it ran a plan again. */

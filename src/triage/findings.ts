@@ -1,4 +1,3 @@
-import { UpstreamFindings } from './upstream.js'
 import type { LostConnection } from '../execute/execute.js'
 import type { CaseId, Step } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
@@ -30,6 +29,7 @@ import type { JudgedPart } from './rest-of-case.js'
 import { mayFollowWrite } from './symptoms.js'
 import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
 import { buildUnreduced } from './unreduced.js'
+import { UpstreamFindings } from './upstream.js'
 
 /** Both sides. The subject's profile changes when something is learned about it. */
 export interface LearningSides extends Sides {

@@ -20,7 +20,10 @@ import { unanswered } from './unanswered.js'
 import { buildUnreduced } from './unreduced.js'
 
 /** Lists the reference's own bugs in a trial, each as a trial with the reference as its subject. */
-export function findUpstreamBugs({ evidence, verdicts }: Trial, profile: Profile): readonly Trial[] {
+export function findUpstreamBugs(
+  { evidence, verdicts }: Trial,
+  profile: Profile,
+): readonly Trial[] {
   if (evidence.concurrent || !isStandalone(evidence.reference)) return []
   const alone = isolateReference(evidence)
   const failed = embedFailedCheck(evidence)
@@ -28,6 +31,7 @@ export function findUpstreamBugs({ evidence, verdicts }: Trial, profile: Profile
     const [verdict] = mismatchesIn(oracle.judge(failed, profile))
     if (verdict) return [{ evidence: failed, verdicts: [{ oracle, verdict }] }]
   }
+  if (evidence.upstreamFrom === undefined) return []
   return verdicts.flatMap(({ oracle }) => {
     const [verdict] = judgeReference(oracle, evidence, profile)
     return verdict ? [{ evidence: alone, verdicts: [{ oracle, verdict }] }] : []
@@ -37,11 +41,19 @@ export function findUpstreamBugs({ evidence, verdicts }: Trial, profile: Profile
 /** If an oracle's query crashed the reference, makes that query the last step, so that it can be reduced. */
 function embedFailedCheck(evidence: Evidence): Evidence {
   const { plan, reference } = evidence
-  const { check, outcome } = reference.checks?.find((one) => isCrashOrInternalError(one.outcome)) ?? {}
+  const { check, outcome } =
+    reference.checks?.find((one) => isCrashOrInternalError(one.outcome)) ?? {}
   if (!check || !outcome) return isolateReference(evidence)
   const { session, statement, after } = check
   const steps = plan.steps.slice(0, after + 1)
-  const record = { stepIndex: steps.length, session, outcomes: [outcome], status: undefined, invokedNs: 0n, completedNs: 0n }
+  const record = {
+    stepIndex: steps.length,
+    session,
+    outcomes: [outcome],
+    status: undefined,
+    invokedNs: 0n,
+    completedNs: 0n,
+  }
   return isolateReference({
     ...evidence,
     plan: { ...plan, steps: [...steps, { kind: 'statement', session, statement }] },
@@ -107,7 +119,8 @@ export class UpstreamFindings {
 
   private report(seen: WaitingDifference, reduced?: Finding): void {
     const { sides, record } = this
-    const finding = reduced ?? buildUnreduced(seen, { sides, from: this.getOrigin(seen), observed: NOT_TRIAGED })
+    const finding =
+      reduced ?? buildUnreduced(seen, { sides, from: this.getOrigin(seen), observed: NOT_TRIAGED })
     const sentence = `upstream: standalone DuckDB ${sides.subject.facts.version} has this bug, so the subject is not at fault`
     const attribution = { blame: 'upstream', sentence, votes: [] } as const
     // A crash that does not recur may have an outside cause, such as the out-of-memory killer.
@@ -124,7 +137,9 @@ export class UpstreamFindings {
   }
 }
 
-function formatSymptom({ difference: { oracle, mismatch, evidence, key } }: WaitingDifference): string {
+function formatSymptom({
+  difference: { oracle, mismatch, evidence, key },
+}: WaitingDifference): string {
   const { plan } = evidence
   const shows = messageTemplate(key.shows, plan)
   return JSON.stringify([oracle.name, mismatch.code, shows, statementKind(culprit(mismatch, plan))])

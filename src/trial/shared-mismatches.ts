@@ -1,6 +1,12 @@
 import type { Evidence } from '../model/history.js'
 import type { Profile } from '../model/profile.js'
-import { type Mismatch, mismatchesIn, type Oracle, type Verdict, verdictOf } from '../model/verdict.js'
+import {
+  type Mismatch, type MismatchKind,
+  mismatchesIn,
+  type Oracle,
+  type Verdict,
+  verdictOf,
+} from '../model/verdict.js'
 import { absentTarget } from '../targets/absent.js'
 import { isStandalone } from './reference-crash.js'
 
@@ -11,23 +17,38 @@ export function isolateReference({ plan, reference }: Evidence): Evidence {
 }
 
 /** Lists the mismatches that a reference-free oracle finds in the reference itself. */
-export function judgeReference(oracle: Oracle, evidence: Evidence, profile: Profile): readonly Mismatch[] {
+export function judgeReference(
+  oracle: Oracle,
+  evidence: Evidence,
+  profile: Profile,
+): readonly Mismatch[] {
   if (!oracle.reportsUpstream || evidence.concurrent || !isStandalone(evidence.reference)) return []
-  return mismatchesIn(oracle.judge(isolateReference(evidence), profile))
+  const alone = isolateReference(evidence)
+  return oracle.appliesTo?.(alone, profile) === false ? [] : mismatchesIn(oracle.judge(alone, profile))
 }
 
-/** Judges the subject, without the mismatches that the reference shares. Triage reports those as upstream. */
+/** Records the first step at which the reference itself is wrong. */
+export function markUpstreamBug(evidence: Evidence, oracles: readonly Oracle[], profile: Profile): Evidence {
+  const steps = oracles
+    .flatMap((oracle) => judgeReference(oracle, evidence, profile))
+    .map(({ stepIndex }) => stepIndex ?? evidence.plan.steps.length)
+  const upstreamFrom = steps.length > 0 ? Math.min(...steps) : undefined
+  return upstreamFrom === evidence.upstreamFrom ? evidence : { ...evidence, upstreamFrom }
+}
+
+/** A wrong result of the reference does not excuse these. */
+const NEVER_EXCUSED: ReadonlySet<MismatchKind> = new Set(['crash', 'hang', 'protocol', 'server-report'])
+
+/** Judges the subject, without the mismatches that may follow from a bug in the reference. */
 export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profile): Verdict {
   const verdict = oracle.judge(evidence, profile)
-  if (verdict.kind !== 'mismatch') return verdict
-  const shared = new Set(judgeReference(oracle, evidence, profile).map(formatKey))
+  const { upstreamFrom } = evidence
+  if (upstreamFrom === undefined) return verdict
   const all = mismatchesIn(verdict)
-  const own = all.filter((one) => !shared.has(formatKey(one)))
+  const own = all.filter(
+    ({ mismatch, stepIndex = Infinity }) => stepIndex < upstreamFrom || NEVER_EXCUSED.has(mismatch),
+  )
   if (own.length === all.length) return verdict
-  const ignored = { what: `a mismatch of ${oracle.name}`, because: 'the reference has the same bug' }
+  const ignored = { what: `a mismatch of ${oracle.name}`, because: 'the case hits an upstream bug' }
   return verdictOf(own, [...verdict.ignored, ignored])
-}
-
-function formatKey({ mismatch, code, stepIndex, subject }: Mismatch): string {
-  return JSON.stringify([mismatch, code, stepIndex, subject])
 }

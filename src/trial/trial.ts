@@ -21,8 +21,8 @@ import {
   type ResolvedEvidence,
 } from './indeterminate-commits.js'
 import { buildWithheldHistory, hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
-import { judgeSubject } from './shared-mismatches.js'
 import { REPLAY_PATIENCE, type RetriedReference, retryReference } from './retry-reference.js'
+import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
 
 /** The two sides of a campaign, and what is known about the subject. */
 export interface Sides {
@@ -137,7 +137,11 @@ async function executeOnBoth(
 }
 
 /** Runs a plan on the target's crash screen. Concurrent clients cannot be screened: their statements depend on the target's results. */
-async function screenPlan(plan: Plan, { crashScreen }: Target, { settings, oracles }: OneSide): Promise<History | undefined> {
+async function screenPlan(
+  plan: Plan,
+  { crashScreen }: Target,
+  { settings, oracles }: OneSide,
+): Promise<History | undefined> {
   if (!crashScreen || plan.clients) return undefined
   const { reference, profile } = crashScreen
   return execute(plan, reference, { settings, oracles, profile, isOnlyCompared: true })
@@ -252,11 +256,14 @@ function atEndOf(
 }
 
 /** Judges evidence with every oracle that applies to it. */
-export function judged(evidence: Evidence, { profile }: Sides, oracles: readonly Oracle[]): Trial {
+export function judged(asRun: Evidence, { profile }: Sides, oracles: readonly Oracle[]): Trial {
+  const evidence = markUpstreamBug(asRun, oracles, profile)
   const isCrashed = !evidence.concurrent && hasCrashed(evidence.reference)
   const able = oracles.filter((oracle) => oracle.appliesTo?.(evidence, profile) ?? true)
   const judge = (oracle: Oracle): Verdict =>
-    isCrashed ? { kind: 'inconclusive', because: REFERENCE_CRASHED, ignored: [] } : judgeSubject(oracle, evidence, profile)
+    isCrashed
+      ? { kind: 'inconclusive', because: REFERENCE_CRASHED, ignored: [] }
+      : judgeSubject(oracle, evidence, profile)
   return {
     evidence,
     verdicts: able.map((oracle) => ({ oracle, verdict: judge(oracle) })),

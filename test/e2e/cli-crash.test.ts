@@ -59,15 +59,30 @@ test('a server whose database is invalidated: a finding with that statement, and
   writeFileSync(join(place.folder, 'a.sql'), INVALIDATING)
   const replayed = async (file: string) => {
     const { port } = await startServer()
-    return goldeneye(place, ['replay', file, '--subject', `postgres://u@127.0.0.1:${port}/lab`])
+    const url = `postgres://u@127.0.0.1:${port}/lab`
+    return goldeneye(place, ['replay', file, '--subject', url, '--reference', 'none'])
   }
   const { code, stdout } = await replayed('a.sql')
   expect(code).toBe(1)
-  expect(stdout).toMatch(/crash · an internal error has invalidated the database.*\n +a\.sql:4 /)
+  expect(stdout).toMatch(/crash · [^\n]*internal error.*\n +a\.sql:4 /)
   const [first] = ofType(place, 'finding-closed')
   const again = await replayed(`reports/latest/findings/${first?.id}/case.sql`)
   expect(again.code).toBe(1)
   expect(again.stdout).toContain(`✗ ${first?.id}  crash`)
+})
+
+test('a case that crashes the reference is reported as upstream and not sent', {
+  timeout: 900_000,
+}, async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.sql'), INVALIDATING)
+  const { port } = await startServer()
+  const subject = ['--subject', `postgres://u@127.0.0.1:${port}/lab`]
+  const { code, stdout } = await goldeneye(place, ['replay', 'a.sql', ...subject, '--reduce-budget', '0s'])
+  expect(code).toBe(3)
+  expect(stdout).toContain('--reference-crashes send')
+  expect(ofType(place, 'finding-closed')).toMatchObject([{ blame: 'upstream' }])
+  expect(ofType(place, 'target-lost')).toEqual([])
 })
 
 test('a server that ends at a statement and comes back: confirmed, and made smaller', {

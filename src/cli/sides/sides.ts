@@ -3,8 +3,8 @@ import type { SideSpecs } from '../../config/settings.js'
 import { isOfOthers, type TargetSpec } from '../../config/target-spec.js'
 import type { Profile } from '../../model/profile.js'
 import type { ServerLog } from '../../model/server-report.js'
-import { wrap } from '../../model/wrap.js'
 import { IN_PROCESS, type Target } from '../../model/target.js'
+import { wrap } from '../../model/wrap.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
 import type { EndpointCare } from '../../targets/postgres-protocol/endpoint-care.js'
@@ -69,23 +69,29 @@ export async function openSides(
     )
     const aborts = isSince2 && { statusAfterError: 'postgres' as const }
     const profile = { ...right.profile, capabilities: sharedCapabilities(left, right) }
-    const sides = opener.addCrashScreen({ reference, subject, profile: { ...profile, unstable, ...aborts } })
+    const sides = opener.addCrashScreen({
+      reference,
+      subject,
+      profile: { ...profile, unstable, ...aborts },
+    })
     const before = specs.baseline && (await opener.open(specs.baseline, 'baseline'))
     const lanes = [Promise.resolve<Sides>(sides)]
     const { endpoints } = right
     const { restarter } = opener
     return {
       sides,
-      baseline: before && opener.addCrashScreen({
-        reference,
-        subject: before.target,
-        profile: {
-          ...before.profile,
-          capabilities: sharedCapabilities(left, before),
-          unstable,
-          ...aborts,
-        },
-      }),
+      baseline:
+        before &&
+        opener.addCrashScreen({
+          reference,
+          subject: before.target,
+          profile: {
+            ...before.profile,
+            capabilities: sharedCapabilities(left, before),
+            unstable,
+            ...aborts,
+          },
+        }),
       endpoints,
       restart: restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble)),
       lanes: (count) => {
@@ -248,7 +254,8 @@ class Opener {
   /** Protects a server from the cases that crash standalone DuckDB. */
   addCrashScreen(sides: Sides): Sides {
     const { reference, subject, profile } = sides
-    const isScreened = reference.facts.address === IN_PROCESS && subject.facts.address !== IN_PROCESS
+    const isScreened =
+      reference.facts.address === IN_PROCESS && subject.facts.address !== IN_PROCESS
     if (!isScreened || this.specs.sendsCrashes) return sides
     return { ...sides, subject: wrap(subject, { crashScreen: { reference, profile } }) }
   }

@@ -1,9 +1,9 @@
-import { judgeSubject } from '../../trial/shared-mismatches.js'
 import { unrepeatedIn, unrepeatedInAny } from '../../judge/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
 import { mismatchesIn, type Oracle } from '../../model/verdict.js'
+import { judgeSubject } from '../../trial/shared-mismatches.js'
 import { execute, judged, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { errorByOtherClient } from './diagnosis.js'
@@ -74,7 +74,11 @@ export async function steadyMismatch(
   const unrepeated = unrepeatedBy(again, evidence, sides.profile)
   const judge = (subject: History, left: Unrepeated | undefined) =>
     mismatchesIn(
-      judgeSubject(oracle, { ...evidence, plan, reference, subject, unrepeated: left }, sides.profile),
+      judgeSubject(
+        oracle,
+        { ...evidence, plan, reference, subject, unrepeated: left },
+        sides.profile,
+      ),
     )
   const isWhole = !hasUnrepeated({ ...evidence, unrepeated })
   const left = isWhole ? [mismatch] : judge(evidence.subject, unrepeated)

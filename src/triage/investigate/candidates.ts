@@ -1,4 +1,3 @@
-import { hasCrashed, REFERENCE_CRASHED } from '../../trial/reference-crash.js'
 import type { Case } from '../../model/case.js'
 import { gravityOf, isOfRows } from '../../model/gravity.js'
 import { groupBy } from '../../model/group-by.js'
@@ -10,6 +9,7 @@ import type { CandidateResult, StillFails } from '../../reduce/search.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unlessCutShort } from '../../trial/cut-short.js'
+import { hasCrashed, REFERENCE_CRASHED } from '../../trial/reference-crash.js'
 import {
   asRepeated,
   execute,
@@ -155,7 +155,11 @@ async function askSubject(
   for (let attempt = 1; ; attempt += 1) {
     const isAlone = isAbsent(reference.target)
     const side = { settings, oracles, isAlone }
-    const subject = await execute(plan, sides.subject, { ...side, profile: undefined, screened: reference })
+    const subject = await execute(plan, sides.subject, {
+      ...side,
+      profile: undefined,
+      screened: reference,
+    })
     const followed = await settled({ plan, reference, subject }, sides, { settings, oracles })
     let trial = judged(followed.evidence, sides, oracles)
     // A candidate may keep a value of the clock that its original rolls back or only counts.

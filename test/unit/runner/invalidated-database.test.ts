@@ -1,18 +1,18 @@
-import { wrap } from '../../../src/model/wrap.js'
-import { absentTarget } from '../../../src/targets/absent.js'
-import { unanswered } from '../../../src/triage/unanswered.js'
 import fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { noOutage } from '../../../oracles/no-outage/no-outage.js'
-import { defineProgram, type Plan, type Target, statement } from '../../../src/building-blocks.js'
+import { defineProgram, type Plan, statement, type Target } from '../../../src/building-blocks.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Workload } from '../../../src/model/workload.js'
+import { wrap } from '../../../src/model/wrap.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
+import { absentTarget } from '../../../src/targets/absent.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import type { PgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
+import { unanswered } from '../../../src/triage/unanswered.js'
 import { INVALIDATING } from '../invalidating.js'
 import { startServer } from '../targets/lab-server.js'
 import { twoDuckDBs } from './two-duckdbs.js'
@@ -55,7 +55,12 @@ async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
   onTestFinished(async () => void (await Promise.all(subjects.map((one) => one.close()))))
   const sides = subjects.map((subject) => ({
     reference: mode === 'alone' ? absentTarget : two.reference,
-    subject: mode === 'screened' ? wrap<Target>(subject, { crashScreen: { reference: two.reference, profile: subject.profile } }) : subject,
+    subject:
+      mode === 'screened'
+        ? wrap<Target>(subject, {
+            crashScreen: { reference: two.reference, profile: subject.profile },
+          })
+        : subject,
     profile: subject.profile,
   }))
   const [first] = sides
@@ -81,7 +86,9 @@ async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
     },
     (event) => events.push(event),
   )
-  expect(end).toMatchObject(mode === 'screened' ? { kind: 'budget' } : { kind: 'lost', target: 'subject' })
+  expect(end).toMatchObject(
+    mode === 'screened' ? { kind: 'budget' } : { kind: 'lost', target: 'subject' },
+  )
   return events.filter(({ type }) => type === 'finding-closed')
 }
 
