@@ -42,12 +42,13 @@ ducklake-client add-column attach attach-again attach-inlining attach-read-only 
   widen-column
 attach-storm alias-collision attach attach-commit attach-file attach-file-again
   attach-file-still-held attach-if-not-exists attach-options attach-or-replace attach-read-only
-  attach-rollback attach-unusual-name attach-wrong-option commit-after-detach concurrent-commit
-  copy-database create-table cross-database default-of-another detach detach-default-of-another
-  detach-in-transaction detach-own-default detach-own-work detach-unknown detach-while-busy
-  every-catalog list-databases read read-detached read-only-without-file reconnect replace-file
-  same-file-twice stranded transaction-across-databases two-readers two-spellings unqualified-name
-  use use-home use-unknown write-home write-read-only write-two-databases
+  attach-rollback attach-unusual-name attach-wrong-option checkpoint commit-after-detach
+  concurrent-commit copy-database create-table cross-database default-of-another detach
+  detach-default-of-another detach-in-transaction detach-own-default detach-own-work detach-unknown
+  detach-while-busy every-catalog list-databases parquet-round-trip read read-detached
+  read-only-without-file reconnect reopen replace-file same-file-twice stranded
+  transaction-across-databases two-readers two-spellings unqualified-name use use-home use-unknown
+  wal-replay write-home write-read-only write-two-databases
 typed-mutations aborted-commit aborted-rollback add-column aggregate bad-parameter-in-transaction
   check-in-the-middle column-changed commit compile-error-in-transaction copy-in-binary copy-in-csv
   copy-in-error copy-in-many copy-in-text create-in-transaction default-value delete delete-subquery

@@ -112,12 +112,13 @@ function printSession({ name, node, driver }: SessionSpec): readonly string[] {
 }
 
 function printStatement(statement: Statement): readonly string[] {
-  const { sql, postgres, params, same, waits, expect, compare } = statement
+  const { sql, postgres, params, spelling, same, waits, expect, compare } = statement
   const delivery = printDelivery(statement)
   const isOneStatement = isPlain(sql)
   const data = printCopyData(statement, isOneStatement)
   return [
     ...(delivery === undefined ? [] : [`-- @delivery ${delivery}`]),
+    ...(spelling?.length ? [`-- @spelling ${spelling.join(' ')}`] : []),
     ...(same === undefined ? [] : [`-- @same ${same}`]),
     ...(params.length === 0 ? [] : [`-- @params ${printParams(params)}`]),
     ...(postgres === undefined ? [] : [`-- @postgres ${printWords(postgres)}`]),

@@ -54,6 +54,7 @@ export const DIRECTIVES = [
   'cancel',
   'client',
   'delivery',
+  'spelling',
   'same',
   'params',
   'postgres',

@@ -2,6 +2,7 @@ import { UsageError } from '../model/errors.js'
 import type { ClientSpec, Driver, NodeChoice, SessionSpec, Step } from '../model/plan.js'
 import type { CopyData, Statement } from '../model/statement.js'
 import { isSignificant, type Token, tokenAt } from '../sql/lexer.js'
+import { parseSpelling } from '../sql/spelling.js'
 import { type ClientLine, readClient } from './client-line.js'
 import { readData } from './copy-data.js'
 import {
@@ -148,6 +149,10 @@ export class PlanBuilder {
       cancel: () => this.cancel(read(readName, '`-- @cancel a`'), place),
       client: () => this.client(read(readClient, CLIENT_HINT)),
       delivery: () => this.addToNext(place, read(readDelivery, DELIVERY_HINT)),
+      spelling: () =>
+        this.addToNext(place, {
+          spelling: read(parseSpelling, '`-- @spelling upper:c0 quote:t0 line-comment`'),
+        }),
       same: () => this.addToNext(place, { same: read(readName, '`-- @same q1`') }),
       params: () => this.addToNext(place, { params: read(readParams, PARAMS_HINT) }),
       postgres: () => this.addToNext(place, { postgres: read(readWords, POSTGRES_HINT) }),

@@ -12,6 +12,7 @@ import { leaks } from '../../oracles/leaks/leaks.js'
 import { noOutage } from '../../oracles/no-outage/no-outage.js'
 import { noStall } from '../../oracles/no-stall/no-stall.js'
 import { partitioning } from '../../oracles/partitioning/partitioning.js'
+import { reopening } from '../../oracles/reopening/reopening.js'
 import { serverLog } from '../../oracles/server-log/server-log.js'
 import { sessionIsolation } from '../../oracles/session-isolation/session-isolation.js'
 import { settings } from '../../oracles/settings/settings.js'
@@ -79,6 +80,7 @@ export const ORACLES: readonly Oracle[] = [
   leaks,
   differential,
   internalErrors,
+  reopening,
   catalogInvariants,
   partitioning,
   constants,

@@ -7,6 +7,7 @@ import type { History, StepRecord } from '../model/history.js'
 import type { Reply } from '../model/outcome.js'
 import { aloneIn, type Plan, type Step } from '../model/plan.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
+import { applySpelling } from '../sql/spelling.js'
 import { type AllowedRowsFinder, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, waitersBehind } from './blocked-writers.js'
 import { Checks } from './checks.js'
@@ -194,7 +195,7 @@ async function executeStep(step: Step | undefined, sessions: OpenSessions, execu
     case 'statement': {
       if (step.statement.sql === LIVENESS_CHECK) await pause(LIVENESS_PAUSE_MS)
       const session = sessions.get(step.session)
-      return session ? session.send(step.statement, execution) : CLOSED
+      return session ? session.send(applySpelling(step.statement), execution) : CLOSED
     }
     default:
       return unreachable(step)

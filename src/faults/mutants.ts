@@ -14,6 +14,7 @@ import { QUERIES } from './queries.js'
 import { RECOVERY, REPLICATION } from './replication.js'
 import { AT_TIMES, CHOSEN_ROWS, LARGE_ANSWERS } from './results.js'
 import { SESSIONS } from './sessions.js'
+import { STORAGE } from './storage.js'
 import { VALUES } from './values.js'
 import { WRITES } from './writes.js'
 
@@ -25,7 +26,7 @@ const AREAS = {
   transaction: TRANSACTIONS,
   replication: REPLICATION,
   recovery: RECOVERY,
-  attach: ATTACHED,
+  attach: { ...ATTACHED, ...STORAGE },
   session: SESSIONS,
   writes: BURSTS,
   isolation: ISOLATION,
@@ -77,7 +78,7 @@ const ONLY_FOR_LAB: ReadonlySet<MutantName> = new Set([
   ...(['describe-executes', 'half-applied-statement', 'aborted-commit-keeps'] as const),
   ...(['copy-in-keeps-rows-before-error', 'alias-leaks', 'prepared-names-leak'] as const),
   ...(['uncommitted-snapshot-seen', 'session-stays', 'file-stays-open', 'memory-stays'] as const),
-  ...(['temporary-tables-stay', 'explain-executes'] as const),
+  ...(['temporary-tables-stay', 'explain-executes', 'wal-lost'] as const),
   ...(['enum-as-ordinal', 'copy-in-binary-null-is-zero', 'stale-plan-after-ddl'] as const),
 ])
 

@@ -5,6 +5,8 @@ import type { Workload, WorkloadContext } from '../model/workload.js'
 import { splitStatements } from '../sql/split.js'
 import { isQuery, statementKind } from '../sql/statement-kind.js'
 import { type Dice, diceOf } from './dice.js'
+import { varySpelling } from './spelling.js'
+import { STORAGE_SESSION } from './storage/storage-steps.js'
 
 const arbitraries = new WeakMap<WorkloadContext, Map<Workload, fc.Arbitrary<Plan>>>()
 
@@ -20,7 +22,8 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
     randomType: 'xoroshiro128plus',
     unbiased: true,
   })
-  return varyProtocol(plan as Plan, context.supports, diceOf(seed ^ DELIVERY_SALT))
+  const dice = diceOf(seed ^ DELIVERY_SALT)
+  return varySpelling(varyProtocol(plan as Plan, context.supports, dice), context.supports, dice)
 }
 
 /** Keeps one arbitrary for each workload and context, because building it takes longer than drawing a plan from it. */
@@ -39,7 +42,11 @@ const PAGES = [2, 7, 30] as const
 export function varyProtocol(plan: Plan, supports: WorkloadContext['supports'], dice: Dice): Plan {
   return mapStatements(
     plan,
-    (one) => isEligible(one) && !dice.chance(1, 2) && otherwise(one, supports, dice),
+    (one, at) =>
+      plan.steps[at]?.session !== STORAGE_SESSION &&
+      isEligible(one) &&
+      !dice.chance(1, 2) &&
+      otherwise(one, supports, dice),
   )
 }
 

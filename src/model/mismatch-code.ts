@@ -90,6 +90,10 @@ export const MISMATCH_CODES = [
   'read-skew',
   'long-fork',
   'write-skew',
+  // Database files.
+  'reopen-failed',
+  'stored-table-unreadable',
+  'stored-rows-changed',
   // DuckLake commits.
   'moved-commit',
   'duplicate-snapshot',

@@ -77,11 +77,19 @@ export interface Comparison {
 /** What follows `COPY ... FROM STDIN`: text, sent as UTF-8, or bytes in lower-case hexadecimal. */
 export type CopyData = { readonly text: string } | { readonly hex: string }
 
+/** A change of a text that keeps its meaning. `upper:c0` writes references to c0 as C0, and `quote:c0` adds or removes its quotes. */
+export type Spelling =
+  | 'lower-keywords'
+  | `${'leading' | 'block' | 'line'}-comment`
+  | `${'upper' | 'quote'}:${string}`
+
 /** One SQL text with typed parameters. Targets replace its placeholders, such as `${schema:x}` (targets/binder.ts). */
 export interface Statement {
   readonly sql: string
   /** The same in PostgreSQL's dialect, for profiles that ask for it. */
   readonly postgres?: string
+  /** Applied to `sql` when the statement is sent, so that oracles and the reducer read the plain text. */
+  readonly spelling?: readonly Spelling[]
   readonly params: readonly Parameter[]
   readonly delivery: Delivery
   readonly wire?: WireForm

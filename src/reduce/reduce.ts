@@ -6,6 +6,7 @@ import { INSIDE_PHASES } from './inside/inside.js'
 import { lastAttempts, plansOf } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
 import { smallestSlice } from './slice.js'
+import { reduceSpelling } from './spelling.js'
 import {
   cutToMismatch,
   reduceActions,
@@ -55,6 +56,7 @@ const PHASES: readonly Phase[] = [
   { run: reduceSessions },
   { run: reduceActions },
   { run: sweepSteps },
+  { run: reduceSpelling, isInside: true },
   { run: fewerStatements, isInside: true },
   { run: simplifySchedule },
   { run: simplifyDelivery, isInside: true },

@@ -289,7 +289,8 @@ function countSentence(evidence: ConclusionFacts): string {
   const causes = findings.filter(({ cause }) => cause === undefined)
   const blamed = (blame: string) => causes.filter((one) => one.blame === blame).length
   const [versions, before] = [blamed('version'), blamed('baseline')]
-  const once = causes.length - causes.filter(isCounted).length - versions - before
+  const upstream = blamed('upstream')
+  const once = causes.length - causes.filter(isCounted).length - versions - before - upstream
   const inconclusive = inconclusiveCount(oracles)
   const seen = seenKnown(evidence.known).length
   const done = percent(totals.executedOnBoth, totals.statements)
@@ -305,6 +306,7 @@ function countSentence(evidence: ConclusionFacts): string {
     ...(seen > 0 ? [plural(seen, 'known difference')] : []),
     ...(versions > 0 ? [`${plural(versions, 'difference')} between versions of DuckDB`] : []),
     ...(before > 0 ? [`${formatCount(before)} also in the baseline`] : []),
+    ...(upstream > 0 ? [plural(upstream, 'upstream bug')] : []),
     ...(once > 0 ? [`${plural(once, 'mismatch', 'mismatches')} not seen again`] : []),
     ...(evidence.canary === true ? ['canary caught'] : []),
     ...(inconclusive > 0 ? [`${plural(inconclusive, 'inconclusive verdict')}`] : []),

@@ -39,6 +39,7 @@ export const NOT_TRIAGED = 'not reduced yet'
 const ELSEWHERE: Readonly<Record<string, string>> = {
   version: 'a difference between versions of DuckDB',
   baseline: 'also in the baseline',
+  upstream: 'an upstream bug',
 }
 
 export function elsewhereText({ blame = '' }: Pick<FindingSummary, 'blame'>): string | undefined {

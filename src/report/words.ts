@@ -143,7 +143,7 @@ export function graverTexts(
 /** Examples: `confirmed 5/5`, `flaky 3/5`, `unconfirmed 0/5`, or what was seen if it could not be run again. */
 export function statusText(finding: FindingSummary): string {
   const { status, confirmed, observed } = finding
-  if (observed !== undefined)
+  if (observed !== undefined && finding.blame !== 'upstream')
     return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${visible(observed)}`
   const seen = confirmed ? `${status} ${confirmed.times}/${confirmed.of}` : status
   return elsewhereText(finding) ?? seen

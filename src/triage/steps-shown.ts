@@ -5,6 +5,7 @@ import type { Evidence, StepRecord } from '../model/history.js'
 import type { Step } from '../model/plan.js'
 import type { Statement } from '../model/statement.js'
 import { IN_PROCESS } from '../model/target.js'
+import { applySpelling } from '../sql/spelling.js'
 import { hasUndeclared } from '../targets/postgres-protocol/parameter-oids.js'
 
 export function stepsShown(evidence: Evidence) {
@@ -35,7 +36,7 @@ function howSent(sent: Statement, isOverWire: boolean) {
 /** The text of a step in a report. Where PostgreSQL is sent another text, it follows the first one. */
 export function stepText(step: Step): string {
   if (step.kind !== 'statement') return `-- ${step.kind} session ${step.session}`
-  const { sql, postgres } = step.statement
+  const { sql, postgres } = applySpelling(step.statement)
   return postgres === undefined ? sql : `${sql}\n-- in PostgreSQL's words:\n${postgres}`
 }
 

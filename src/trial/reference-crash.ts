@@ -4,11 +4,12 @@ import type { Plan } from '../model/plan.js'
 import { IN_PROCESS, type TargetFacts } from '../model/target.js'
 
 export const REFERENCE_CRASHED = 'the case crashes the reference'
+export const WITHHELD_REASON = `${REFERENCE_CRASHED} (--reference-crashes send allows it)`
 
 const WITHHELD: Outcome = {
   kind: 'error',
   errorClass: 'not-sent',
-  message: `${REFERENCE_CRASHED} (--reference-crashes send allows it)`,
+  message: WITHHELD_REASON,
 }
 
 /** Whether a history comes from a standalone DuckDB, whose bugs are upstream of any server. */

@@ -1,7 +1,8 @@
 import type { Evidence } from '../model/history.js'
 import type { Profile } from '../model/profile.js'
 import {
-  type Mismatch, type MismatchKind,
+  type Mismatch,
+  type MismatchKind,
   mismatchesIn,
   type Oracle,
   type Verdict,
@@ -24,11 +25,17 @@ export function judgeReference(
 ): readonly Mismatch[] {
   if (!oracle.reportsUpstream || evidence.concurrent || !isStandalone(evidence.reference)) return []
   const alone = isolateReference(evidence)
-  return oracle.appliesTo?.(alone, profile) === false ? [] : mismatchesIn(oracle.judge(alone, profile))
+  return oracle.appliesTo?.(alone, profile) === false
+    ? []
+    : mismatchesIn(oracle.judge(alone, profile))
 }
 
 /** Records the first step at which the reference itself is wrong. */
-export function markUpstreamBug(evidence: Evidence, oracles: readonly Oracle[], profile: Profile): Evidence {
+export function markUpstreamBug(
+  evidence: Evidence,
+  oracles: readonly Oracle[],
+  profile: Profile,
+): Evidence {
   const steps = oracles
     .flatMap((oracle) => judgeReference(oracle, evidence, profile))
     .map(({ stepIndex }) => stepIndex ?? evidence.plan.steps.length)
@@ -37,7 +44,12 @@ export function markUpstreamBug(evidence: Evidence, oracles: readonly Oracle[], 
 }
 
 /** A wrong result of the reference does not excuse these. */
-const NEVER_EXCUSED: ReadonlySet<MismatchKind> = new Set(['crash', 'hang', 'protocol', 'server-report'])
+const NEVER_EXCUSED: ReadonlySet<MismatchKind> = new Set([
+  'crash',
+  'hang',
+  'protocol',
+  'server-report',
+])
 
 /** Judges the subject, without the mismatches that may follow from a bug in the reference. */
 export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profile): Verdict {

@@ -78,7 +78,13 @@ test('a case that crashes the reference is reported as upstream and not sent', {
   writeFileSync(join(place.folder, 'a.sql'), INVALIDATING)
   const { port } = await startServer()
   const subject = ['--subject', `postgres://u@127.0.0.1:${port}/lab`]
-  const { code, stdout } = await goldeneye(place, ['replay', 'a.sql', ...subject, '--reduce-budget', '0s'])
+  const { code, stdout } = await goldeneye(place, [
+    'replay',
+    'a.sql',
+    ...subject,
+    '--reduce-budget',
+    '0s',
+  ])
   expect(code).toBe(3)
   expect(stdout).toContain('--reference-crashes send')
   expect(ofType(place, 'finding-closed')).toMatchObject([{ blame: 'upstream' }])

@@ -1,4 +1,11 @@
-import { type Dice, defineWorkload, planFrom, statement, story } from '../../src/building-blocks.js'
+import {
+  type Dice,
+  defineWorkload,
+  planFrom,
+  STORAGE_SESSION,
+  statement,
+  story,
+} from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
 import { ORDERED } from '../plan-state.js'
 import { attachStormAtOnce } from './at-once/at-once.js'
@@ -20,6 +27,7 @@ import {
   useDatabase,
   writeHome,
 } from './sessions.js'
+import { exerciseStorage } from './storage.js'
 import { type AttachPlanState, isStranded, newWorld, say, stateOf, surely } from './world.js'
 
 /** Steps kept free for ending the transactions and for the last reads. */
@@ -46,7 +54,7 @@ export const attachStorm = defineWorkload({
         { weight: 8, act: beginSomewhere },
         { weight: 5, act: finishSomewhere },
         { weight: 3, act: createTable },
-        { weight: 14, act: insertRow },
+        { weight: 14, act: insertAndStore },
         { weight: 8, act: readRows },
         { weight: 4, act: crossDatabases },
         { weight: 1, act: readDetached },
@@ -59,6 +67,11 @@ export const attachStorm = defineWorkload({
       end: endStory,
     }),
 })
+
+function insertAndStore(world: AttachPlanState, dice: Dice): void {
+  insertRow(world, dice)
+  if (dice.chance(1, 3)) exerciseStorage(world, dice, CLOSING_STEPS)
+}
 
 function furnish(world: AttachPlanState): AttachPlanState {
   const key = world.context.supports('on-conflict') ? ' PRIMARY KEY' : ''
@@ -81,5 +94,11 @@ function endStory(world: AttachPlanState, dice: Dice) {
   for (const { name } of atHome.slice(0, 2)) {
     say(world, name, statement('SELECT i, v FROM home ORDER BY i', { compare: ORDERED }))
   }
-  return planFrom(world.script)
+  if (dice.chance(1, 2)) exerciseStorage(world, dice, 0)
+  const plan = planFrom(world.script)
+  if (!plan.steps.some(({ session }) => session === STORAGE_SESSION)) return plan
+  return {
+    ...plan,
+    sessions: [...plan.sessions, { name: STORAGE_SESSION, node: 'leader' } as const],
+  }
 }

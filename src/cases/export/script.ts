@@ -1,6 +1,7 @@
 import type { Case } from '../../model/case.js'
 import type { Step } from '../../model/plan.js'
 import type { Delivery, Statement } from '../../model/statement.js'
+import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { printDelivery } from '../wire-form.js'
@@ -16,7 +17,7 @@ export interface ScriptOptions {
 
 /** Exports a case as one file that needs only `pg` and `@duckdb/node-api`, and says where the two sides differ. */
 export function exportScript(whole: Case, { answers, oids }: ScriptOptions): string {
-  const { plan } = whole
+  const plan = applySpellings(whole.plan)
   const steps = plan.steps.map((step, index) => stepText(step, answers[index] ?? []))
   const used = usedOids(answers, oids)
   return `${[

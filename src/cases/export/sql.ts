@@ -6,13 +6,14 @@ import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isSignificant, tokenize } from '../../sql/lexer.js'
 import { withLiterals } from '../../sql/parameters.js'
 import { type Placeholder, placeholderText } from '../../sql/placeholders.js'
+import { applySpellings } from '../../sql/spelling.js'
 import { printCopyLines } from '../copy-data.js'
 import { printDelivery } from '../wire-form.js'
 import { aboutCase, aboutNodes, EXPORTED_SCHEMA, placeholdersOf, withPlaces } from './places.js'
 
 /** Exports a case as a script for the DuckDB shell or psql. */
 export function exportSql(whole: Case): string {
-  const { plan } = whole
+  const plan = applySpellings(whole.plan)
   const places = placeholdersOf(plan)
   const lines = [
     `-- ${aboutCase(whole)}`,

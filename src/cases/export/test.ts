@@ -5,6 +5,7 @@ import type { Plan, Step } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
 import { withLiterals } from '../../sql/parameters.js'
 import type { Placeholder } from '../../sql/placeholders.js'
+import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { secretVariable } from '../file-secrets.js'
@@ -27,7 +28,7 @@ export interface TestOptions {
 
 /** Exports a case as a sqllogictest file. What the format cannot express is written as a comment. */
 export function exportTest(whole: Case, options: TestOptions): string {
-  const { plan } = whole
+  const plan = applySpellings(whole.plan)
   const main = mainSession(plan, options.answers)
   const writer = new TestWriter(main, placeholdersOf(plan))
   const records = plan.steps.flatMap((step, index) =>

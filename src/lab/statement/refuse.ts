@@ -41,7 +41,33 @@ export function refusal(kind: string, tokens: readonly TokenWithDepth[]): string
 
 function copyRefusal(tokens: readonly TokenWithDepth[]): string | undefined {
   if (tokens[1]?.word === 'FROM' && tokens[2]?.word === 'DATABASE') return undefined
-  return 'COPY reads or writes a file of one node'
+  const to = tokens.findIndex(({ word, depth }) => word === 'TO' && depth === 0)
+  const options = tokens
+    .slice(to + 2)
+    .map(({ word }) => word)
+    .join(' ')
+  if (
+    to < 0 ||
+    !isNodePath(tokens[to + 1]) ||
+    !/^\( FORMAT (?:BLOB|PARQUET)\b[\w ,]*\)$/.test(options)
+  )
+    return 'COPY reads or writes a file of one node'
+  // Each node writes its own file, and may read its own database files for that.
+  const isOwnRead = (at: number) =>
+    tokens[at]?.word === 'READ_BLOB' && isNodePath(tokens[at + 2]) && tokens[at + 3]?.word === ')'
+  return (
+    volatileRefusal('COPY', tokens) ??
+    writeRefusal(
+      'COPY',
+      tokens.filter((_, at) => !isOwnRead(at)),
+    )
+  )
+}
+
+/** Whether a token is a literal path inside the directory of a node. */
+function isNodePath(path: TokenWithDepth | undefined): boolean {
+  const text = path?.token.text ?? ''
+  return /^'[\w.][\w./-]*'$/.test(text) && !text.includes('..')
 }
 
 function attachRefusal(tokens: readonly TokenWithDepth[]): string | undefined {

@@ -1,7 +1,9 @@
 import { WindowExecution } from '../../execute/window-execution.js'
+import { TargetLost } from '../../model/errors.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan, SessionSpec, Step } from '../../model/plan.js'
+import { hasCrashed, WITHHELD_REASON } from '../../trial/reference-crash.js'
 import { executionOf, type OneSide, type Sides, type TrialSettings } from '../../trial/trial.js'
 
 /** Steps that are sent before the size of the answers is looked at. */
@@ -56,8 +58,19 @@ export class BothSides {
 
   private async stretch(plan: Plan) {
     const { reference, subject, profile } = this.sides
+    const onReference = this.reference.run(
+      plan,
+      executionOf(plan, reference, { ...this.common, profile }),
+    )
+    if (subject.crashScreen) {
+      const records = await onReference
+      const history = { target: reference.facts, records, state: [] }
+      // A readable state proves that the reference survived an internal error in the last step.
+      if (hasCrashed(history) && hasCrashed({ ...history, state: await this.reference.state() }))
+        throw new TargetLost(reference.facts.name, WITHHELD_REASON)
+    }
     const running = [
-      this.reference.run(plan, executionOf(plan, reference, { ...this.common, profile })),
+      onReference,
       this.subject.run(plan, executionOf(plan, subject, { ...this.common, profile: undefined })),
     ] as const
     await Promise.allSettled(running) // So that neither still runs when the first failure is thrown.

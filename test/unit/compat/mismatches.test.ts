@@ -155,6 +155,9 @@ test('the stored strings do not change', () => {
     read-skew: a transaction sees a part of what others have committed
     long-fork: transactions see two commits in different orders
     write-skew: serializable transactions have no serial order
+    reopen-failed: a database file cannot be reopened (VARIANT)
+    stored-table-unreadable: a stored table cannot be read (VARIANT)
+    stored-rows-changed: a stored table has different rows
     session-state-inherited: a new session has what another has set
     session-state-not-discarded: a session still has after DISCARD ALL what was set before
     session-state-lost: a session does not see its VARIANT

@@ -14,6 +14,7 @@ import { FindingsLog } from '../../../triage/findings-log.js'
 import type { Investigation } from '../../../triage/investigate/investigate.js'
 import type { CaseInParts } from '../../../triage/rest-of-case.js'
 import { unanswered } from '../../../triage/unanswered.js'
+import { findUpstreamBugs } from '../../../triage/upstream.js'
 import { lookIntoCase } from '../../../triage/whole-case.js'
 import { isCutShort } from '../../../trial/cut-short.js'
 import { type SharedTrial, tryWhatBothHave } from '../../../trial/one-sided.js'
@@ -165,7 +166,8 @@ interface LookPlace extends CasePlace {
 }
 
 async function look(trial: Trial, one: NamedCase, place: LookPlace): Promise<Looked> {
-  const found = mismatchOf(trial)
+  const [upstream] = findUpstreamBugs(trial, place.run.opened.sides.profile)
+  const found = mismatchOf(trial) ?? (upstream && mismatchOf(upstream))
   if (found) return lookAt(found, trial, one, place)
   // A statement that is never answered is a finding, whatever the oracles of the run judge.
   const { run, investigation } = place

@@ -1,0 +1,9 @@
+import { ofStatements } from './proxy/rewriting.js'
+
+/** Data that does not survive in database files. */
+export const STORAGE = {
+  'wal-lost': ofStatements(
+    'a crash image of a database has an empty WAL, so commits since the last checkpoint are lost',
+    (sql) => sql.replace(/read_blob\('[^']*\.wal'\)/, '$& WHERE false'),
+  ),
+}

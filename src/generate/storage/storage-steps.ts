@@ -1,0 +1,88 @@
+import { type Statement, statement } from '../../model/statement.js'
+import type { Dice } from '../dice.js'
+
+/** The session that runs storage steps. Their protocol mode is not varied, so their results can be compared as text. */
+export const STORAGE_SESSION = 'storage'
+
+/** A database file that the case has attached for writing. */
+export interface StoredDatabase {
+  /** The name inside `${db:...}`. */
+  readonly alias: string
+  /** The file name inside `${dir:files}`, without its extension. */
+  readonly file: string
+  /** The options of ATTACH, such as `ROW_GROUP_SIZE 2048`. */
+  readonly options: readonly string[]
+  /** Table names as SQL, relative to the database: `t0`, `app.t0`. */
+  readonly tables: readonly string[]
+}
+
+export interface StorageSteps {
+  readonly statements: readonly Statement[]
+  readonly features: readonly string[]
+  /** The file that is attached afterwards. */
+  readonly file: string
+}
+
+const OPERATIONS = [
+  'checkpoint',
+  'reopen',
+  'wal-replay',
+  'wal-replay',
+  'parquet-round-trip',
+] as const
+const PARQUET_OPTIONS = [
+  'COMPRESSION zstd',
+  'COMPRESSION uncompressed',
+  'ROW_GROUP_SIZE 2048',
+  'PARQUET_VERSION v2',
+]
+
+/**
+ * Draws one or two operations that must not change a database's contents, between two reads of its
+ * tables. No transaction may be open. `id` must be unique in the plan, because it names new files.
+ */
+export function drawStorageSteps(database: StoredDatabase, id: number, dice: Dice): StorageSteps {
+  const name = `\${db:${database.alias}}`
+  const reads = database.tables.map((table) => `SELECT * FROM ${name}.${table}`)
+  const features = Array.from({ length: 1 + dice.below(2) }, () => dice.pick(OPERATIONS))
+  const texts: string[] = []
+  let { file } = database
+  for (const [at, operation] of features.entries()) {
+    const copy = `copy_${id}_${at}`
+    if (operation === 'checkpoint') texts.push(`CHECKPOINT ${name}`)
+    else if (operation === 'parquet-round-trip') texts.push(...buildRoundTrip(reads, copy, dice))
+    else {
+      if (operation === 'wal-replay') {
+        texts.push(...buildCrashImage(file, copy))
+        file = copy
+      }
+      texts.push(`DETACH ${name}`, buildAttach({ ...database, file }))
+    }
+  }
+  return { statements: [...reads, ...texts, ...reads].map((sql) => statement(sql)), features, file }
+}
+
+export function buildAttach({ alias, file, options }: Omit<StoredDatabase, 'tables'>): string {
+  const list = options.length > 0 ? ` (${options.join(', ')})` : ''
+  return `ATTACH '\${dir:files}/${file}.duckdb' AS \${db:${alias}}${list}`
+}
+
+/**
+ * Copies a database file and its WAL as a crash would leave them, so that attaching the copy replays
+ * the WAL. The alternative, PRAGMA disable_checkpoint_on_shutdown, would affect every database of the server.
+ */
+function buildCrashImage(from: string, to: string): readonly string[] {
+  const copy = (suffix: string) =>
+    `COPY (SELECT coalesce(first(content), ''::BLOB) FROM read_blob('\${dir:files}/${from}${suffix}')) TO '\${dir:files}/${to}${suffix}' (FORMAT blob)`
+  // A server that checkpoints while it is idle must not do so between the two copies.
+  return ['BEGIN', copy('.duckdb'), copy('.duckdb.wal'), 'COMMIT']
+}
+
+function buildRoundTrip(reads: readonly string[], file: string, dice: Dice): readonly string[] {
+  if (reads.length === 0) return []
+  const path = `'\${dir:files}/${file}.parquet'`
+  return [
+    `COPY (${dice.pick(reads)}) TO ${path} (FORMAT parquet, ${dice.pick(PARQUET_OPTIONS)})`,
+    `SELECT * FROM read_parquet(${path})`,
+  ]
+}

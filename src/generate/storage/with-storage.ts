@@ -1,0 +1,98 @@
+import fc from 'fast-check'
+import { type Plan, type Step, statementsOf } from '../../model/plan.js'
+import { statement } from '../../model/statement.js'
+import type { WorkloadContext } from '../../model/workload.js'
+import { identifierName } from '../../sql/identifiers.js'
+import { isRead } from '../../sql/statement-kind.js'
+import { type Dice, diceOf } from '../dice.js'
+import { NAME, PlanTracker } from './plan-tracker.js'
+import { buildAttach, drawStorageSteps, STORAGE_SESSION } from './storage-steps.js'
+
+const ALIAS = 'store'
+const DATABASE = `\${db:${ALIAS}}`
+
+/** The expected number of places with storage steps, besides the one after the last write. */
+const PLACES_PER_PLAN = 2
+
+/** Moves one plan of four into a scratch database, with storage steps if the target has files. */
+export function withStorage(
+  plans: fc.Arbitrary<Plan>,
+  context: WorkloadContext,
+): fc.Arbitrary<Plan> {
+  return fc.tuple(plans, fc.integer()).map(([plan, seed]) => {
+    const dice = diceOf(seed)
+    return dice.chance(1, 4) ? addStorage(plan, context, dice) : plan
+  })
+}
+
+/**
+ * Runs a plan in a database that it attaches itself. The guard sends unqualified names as written
+ * there. A plan that chooses its own schemas or databases is returned unchanged.
+ */
+export function addStorage(plan: Plan, { supports, maxSteps }: WorkloadContext, dice: Dice): Plan {
+  if (!supports('attach-memory') || !supports('multi-session') || !isMovable(plan)) return plan
+  const hasFiles = supports('attach-file')
+  const schema = dice.pick(['main', 'app'])
+  const use = (session: string) => toStep(session, `USE ${DATABASE}.${schema}`)
+  let database = { alias: ALIAS, file: ALIAS, options: drawOptions(plan, dice) }
+  const steps = [
+    toStep(STORAGE_SESSION, hasFiles ? buildAttach(database) : `ATTACH ':memory:' AS ${DATABASE}`),
+    ...(schema === 'main' ? [] : [toStep(STORAGE_SESSION, `CREATE SCHEMA ${DATABASE}.${schema}`)]),
+    ...plan.sessions.map(({ name }) => use(name)),
+  ]
+  let spare = maxSteps - steps.length - plan.steps.length
+  if (spare < 0) return plan
+  const features = new Set([...plan.features, 'scratch-database'])
+  const tracker = new PlanTracker()
+  const lastWrite = plan.steps.findLastIndex(
+    (step) => step.kind === 'statement' && !isRead(step.statement.sql),
+  )
+  for (const [at, step] of plan.steps.entries()) {
+    steps.push(dice.chance(1, 6) ? writeFromOutside(step, tracker, schema) : step)
+    if (step.kind === 'open') steps.push(use(step.session))
+    tracker.follow(step)
+    if (!hasFiles || tracker.busy.size > 0 || tracker.tables.size === 0) continue
+    if (at !== lastWrite && !dice.chance(PLACES_PER_PLAN, plan.steps.length)) continue
+    const tables = [...tracker.tables.values()].map((table) => `${schema}.${table}`)
+    const drawn = drawStorageSteps({ ...database, tables }, at, dice)
+    if (drawn.statements.length > spare) continue
+    spare -= drawn.statements.length
+    steps.push(...drawn.statements.map(({ sql }) => toStep(STORAGE_SESSION, sql)))
+    for (const feature of drawn.features) features.add(feature)
+    database = { ...database, file: drawn.file }
+  }
+  const sessions = [...plan.sessions, { name: STORAGE_SESSION, node: 'leader' } as const]
+  return { sessions, steps, features: [...features].sort() }
+}
+
+function toStep(session: string, sql: string): Step {
+  return { kind: 'statement', session, statement: statement(sql) }
+}
+
+function isMovable(plan: Plan): boolean {
+  const choosesPlace = /\$\{(?:schema|db)|\b(?:USE|SCHEMA|DISCARD|search_path)\b/i
+  return (
+    !plan.clients && !statementsOf(plan).some(({ sql, waits }) => waits || choosesPlace.test(sql))
+  )
+}
+
+/** Small blocks keep files small, and small row groups let a few thousand rows fill several. */
+function drawOptions(plan: Plan, dice: Dice): readonly string[] {
+  const needsLatest = statementsOf(plan).some(({ sql }) => /\b(?:VARIANT|GEOMETRY)\b/i.test(sql))
+  return [
+    ...(dice.chance(3, 4) ? ['ROW_GROUP_SIZE 2048'] : []),
+    ...(dice.chance(3, 4) ? ['BLOCK_SIZE 16384'] : []),
+    ...(needsLatest || dice.chance(1, 2) ? ["STORAGE_VERSION 'latest'"] : []),
+  ]
+}
+
+const WRITE = new RegExp(`^(INSERT (?:OR \\w+ )?INTO |UPDATE |DELETE FROM )${NAME}(.*)$`, 'is')
+
+/** Moves a single-table write to a session with a different default schema, and qualifies its table. */
+function writeFromOutside(step: Step, { busy, tables }: PlanTracker, schema: string): Step {
+  if (step.kind !== 'statement' || busy.has(step.session)) return step
+  const [, verb, table = '', rest = ''] = WRITE.exec(step.statement.sql) ?? []
+  if (!tables.has(identifierName(table)) || /;|\b(?:FROM|USING|nextval)\b/i.test(rest)) return step
+  const sql = `${verb}${DATABASE}.${schema}.${table}${rest}`
+  return { ...step, session: STORAGE_SESSION, statement: { ...step.statement, sql } }
+}

@@ -1,0 +1,66 @@
+import { mapStatements, type Plan } from '../model/plan.js'
+import type { Spelling, Statement } from '../model/statement.js'
+import { identifierName } from './identifiers.js'
+import { isKeyword } from './keywords.js'
+import { significantTokens, type Token, wordOf } from './lexer.js'
+
+/** Has the characters that mislead a server that splits or rewrites SQL without a lexer. */
+const COMMENT = "it's $1; ok?"
+
+const SPELLING =
+  /^(?:lower-keywords|(?:leading|block|line)-comment|(?:upper|quote):[a-z_][a-z0-9_]*)$/
+
+/** Parses `upper:c0 line-comment`. Returns undefined for any other text. */
+export function parseSpelling(text: string): readonly Spelling[] | undefined {
+  const words = text.split(/[ \t]+/)
+  return words.every((word): word is Spelling => SPELLING.test(word)) ? words : undefined
+}
+
+/** Returns the plan as it is sent, with each statement's spelling written into its SQL. */
+export function applySpellings(plan: Plan): Plan {
+  return mapStatements(plan, (one) => one.spelling && applySpelling(one))
+}
+
+export function applySpelling(statement: Statement): Statement {
+  if (!statement.spelling) return statement
+  const { spelling, ...plain } = statement
+  return { ...plain, sql: spelling.reduce(respell, plain.sql) }
+}
+
+/** Rewrites a text without changing its meaning. */
+export function respell(sql: string, spelling: Spelling): string {
+  if (spelling === 'leading-comment') return `/* ${COMMENT} */ ${sql}`
+  const tokens = significantTokens(sql)
+  let [text, end] = ['', 0]
+  for (const [at, token] of tokens.entries()) {
+    text += sql.slice(end, token.start) + respellToken(tokens, at, spelling)
+    end = token.start + token.text.length
+  }
+  return text + sql.slice(end)
+}
+
+function respellToken(tokens: readonly Token[], at: number, spelling: Spelling): string {
+  const { kind, text } = tokens[at] as Token
+  // A comment at the very end would swallow the semicolon in a script.
+  const isGap = at === 0 && tokens.length > 1
+  if (spelling === 'block-comment') return isGap ? `${text} /* ${COMMENT} */` : text
+  if (spelling === 'line-comment') return isGap ? `${text} -- ${COMMENT}\n` : text
+  if (spelling === 'lower-keywords')
+    return kind === 'word' && isKeyword(text) && text === text.toUpperCase()
+      ? text.toLowerCase()
+      : text
+  const [style, name] = spelling.split(':')
+  if (identifierName(text) !== name) return text
+  if (style === 'quote') return kind === 'word' ? `"${name}"` : name
+  return isDeclaration(tokens, at) ? text : name.toUpperCase()
+}
+
+/** DuckDB keeps the case in which a name is declared, so only references may change theirs. */
+function isDeclaration(tokens: readonly Token[], at: number): boolean {
+  if (['AS', 'TO'].includes(wordOf(tokens[at - 1])) || /^:=?$/.test(tokens[at + 1]?.text ?? ''))
+    return true
+  const before = tokens.slice(0, at)
+  const words = before.map(wordOf)
+  const isDefinition = words.includes('ADD') || (words[0] === 'CREATE' && words.includes('TABLE'))
+  return isDefinition && !before.some(({ text }) => text === tokens[at]?.text)
+}
