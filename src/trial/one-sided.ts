@@ -6,6 +6,7 @@ import { isSuccess } from '../model/outcome.js'
 import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { CountedReason } from '../report/events.js'
+import { hasCrashed } from './reference-crash.js'
 import type { Sides, Trial } from './trial.js'
 
 /** How often a case is run again at most. A statement may be refused only once those before it are gone. */
@@ -36,7 +37,7 @@ export async function tryWhatBothHave(
   let trial = await run(plan)
   for (let again = 0; again < AGAIN_MAX; again += 1) {
     const { evidence } = trial
-    if (evidence.concurrent) break
+    if (evidence.concurrent || hasCrashed(evidence.reference)) break
     const because = evidence.plan.steps.map((_, index) => leftOutAt(evidence, index, profile))
     const found = because.filter((reason) => reason !== undefined)
     if (found.length === 0) break

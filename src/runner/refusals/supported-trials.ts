@@ -5,6 +5,7 @@ import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unanswered } from '../../triage/unanswered.js'
+import { hasCrashed } from '../../trial/reference-crash.js'
 import {
   execute,
   judged,
@@ -68,6 +69,7 @@ export class SupportedTrials {
       simplified.push(...supported.simplified.map((one) => ({ what: 'statement', ...one })))
       plan = supported.plan
       const trial = await this.tryOnce(plan)
+      if (hasCrashed(trial.evidence.reference)) return { trial, refused, simplified, hung }
       const unsupported = reruns < RERUNS_MAX ? await learner.learn(trial.evidence) : []
       if (unsupported.length === 0) {
         // Only the last trial is reported. Giving up a delivery earlier would hide the lost connection.
