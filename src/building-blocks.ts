@@ -32,7 +32,7 @@ export * from './generate/plan-state.js'
 export * from './generate/script.js'
 export { caseSeed, deriveSeed, parseSeed } from './generate/seed.js'
 export { drawStorageSteps, STORAGE_SESSION } from './generate/storage/storage-steps.js'
-export { withStorage } from './generate/storage/with-storage.js'
+export { addStorage, withStorage } from './generate/storage/with-storage.js'
 export * from './generate/table.js'
 export * from './generate/writer.js'
 
