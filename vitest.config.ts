@@ -25,6 +25,8 @@ export default defineConfig({
     maxWorkers: 2,
     // Files share the modules that a worker has loaded: loading them takes longer than most tests.
     isolate: false,
+    // Caches transformed modules in node_modules, so that rerunning one file starts quickly.
+    experimental: { fsModuleCache: true },
     sequence: { sequencer: LongestFirst },
     // A slow machine is no failure: these end only what hangs.
     testTimeout: 900_000,
