@@ -17,12 +17,12 @@ import {
 import { UsageError } from '../../../model/errors.js'
 import { withoutCapabilities } from '../../../model/without-capability.js'
 import { questionPlans } from '../../../probe/questions.js'
+import { probeSharedSql } from '../../../probe/shared-sql.js'
 import { createMasker, type Masker } from '../../../report/mask.js'
 import { plural } from '../../../report/numbers.js'
 import { needsOf } from '../../../runner/needs.js'
 import { supportsOf } from '../../../runner/requirements.js'
 import { isProfilePath } from '../../../targets/profile/profile-file.js'
-import type { Sides } from '../../../trial/trial.js'
 import { supportedOracles } from '../../sides/supported.js'
 import { STEPS_MAX } from '../run/run.js'
 import type { CheckJob } from './check.js'
@@ -54,7 +54,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
       runs,
       oracles: supportedOracles(opened.oracles, opened.sides, emit),
     }
-    const generated = stored ?? selectGenerated(request, context.sides)
+    const generated = stored ?? (await selectGenerated(request, context))
     const own = await selectCorpus(corpus, context, request)
     const skipped = { ...generated.skipped, ...own.skipped }
     for (const [workload, because] of Object.entries(skipped))
@@ -99,14 +99,16 @@ function readPrevious(folder: string, name: string): Expectations | undefined {
   }
 }
 
-function selectGenerated(
+async function selectGenerated(
   { workloads, search: { seed }, count, flags }: CheckRequest,
-  { profile, subject }: Sides,
-): Selection {
+  { sides, settings }: CheckContext,
+): Promise<Selection> {
+  const { profile, subject } = sides
   const { has, divide } = supportsOf(profile)
   const { able, unable } = divide(workloads)
   const context = {
     supports: has,
+    sql: await probeSharedSql(sides, settings.nextScope),
     maxSteps: STEPS_MAX,
     nodeActions: subject.control?.actions,
     nodeCount: subject.control?.nodes.length,
