@@ -17,6 +17,7 @@ import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
 import { NodeFaults } from './node-faults.js'
 import { OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
+import { withholdOutsideScratch } from './scratch-only.js'
 import { Silence } from './silence.js'
 import { turnOf } from './turn.js'
 
@@ -119,7 +120,9 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   await sessions.openAll(connectingIn(plan, execution.programs), execution.opensInOrder)
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
-  const send = (index: number) => executeStep(plan.steps[index], sessions, execution)
+  const send = async (index: number) =>
+    withholdOutsideScratch(plan, index, records) ??
+    executeStep(plan.steps[index], sessions, execution)
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {
     await groups.run(stepIndex)

@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { CHANGES_ROWS } from '../faults/shapes.js'
@@ -197,6 +197,9 @@ export class Machine {
     const file = attachedFile(sql)
     // DuckDB makes the file, and not the folder around it.
     if (file) mkdirSync(dirname(file.path), { recursive: true })
+    // Otherwise the files of all cases pile up, and every snapshot copies them.
+    const [, finishedCase] = /^DROP SCHEMA "(goldeneye_\w+)" CASCADE$/.exec(sql) ?? []
+    if (finishedCase) rmSync(finishedCase, { recursive: true, force: true })
     const run = () => engine.execute(sql, parameters)
     return NEEDS_QUIET.test(sql) ? this.options.gate.exclusively(run) : run()
   }

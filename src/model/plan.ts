@@ -53,6 +53,9 @@ export interface Plan {
   readonly features: readonly string[]
 }
 
+/** The feature of a plan whose sessions work in a database that it attaches. */
+export const SCRATCH_DATABASE = 'scratch-database'
+
 /** The origin of a case: enough to generate the same plan again, byte for byte. */
 export interface CaseId {
   readonly workload: string

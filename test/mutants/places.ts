@@ -75,7 +75,7 @@ export const PLACES: ReadonlyMap<string, Place> = new Map<string, Place>([
   ['entry-skipped', { workload: 'ducklake-metadata', index: 2 }],
   ['entry-applied-twice', { workload: 'ducklake-metadata', index: 2 }],
   ['stale-own-read', { workload: 'protocol-states', index: 1 }],
-  ['wal-lost', { workload: 'attach-storm', index: 6 }],
+  ['wal-lost', { workload: 'attach-storm', index: 0 }],
   ['alias-leaks', { workload: 'attach-storm', index: 0 }],
   ['limit-row-from-another-tie', { workload: 'queries', index: 1 }],
   ['any-value-of-another-group', { workload: 'queries', index: 55 }],

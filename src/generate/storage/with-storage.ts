@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { type Plan, type Step, statementsOf } from '../../model/plan.js'
+import { type Plan, SCRATCH_DATABASE, type Step, statementsOf } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import type { WorkloadContext } from '../../model/workload.js'
 import { identifierName } from '../../sql/identifiers.js'
@@ -42,7 +42,7 @@ export function addStorage(plan: Plan, { supports, maxSteps }: WorkloadContext, 
   ]
   let spare = maxSteps - steps.length - plan.steps.length
   if (spare < 0) return plan
-  const features = new Set([...plan.features, 'scratch-database'])
+  const features = new Set([...plan.features, SCRATCH_DATABASE])
   const tracker = new PlanTracker()
   const lastWrite = plan.steps.findLastIndex(
     (step) => step.kind === 'statement' && !isRead(step.statement.sql),

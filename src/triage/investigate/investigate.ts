@@ -1,5 +1,5 @@
 import type { Case } from '../../model/case.js'
-import { type CaseId, type Plan, statementsOf } from '../../model/plan.js'
+import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../model/plan.js'
 import type { Mismatch, Oracle } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -244,8 +244,9 @@ async function conclude(
   const counted = withFirstRun(shrunk?.runs ?? first, found.mismatch, sides, investigation)
   const shown = { ...found, ...shrunk?.shown, oracle: found.oracle }
   const { reduction, tiers } = shrunk ?? {}
-  // Nobody knows which of the original's features the smaller case still has.
-  const plan = reduction ? { ...reduction.case.plan, features: [] } : found.trial.evidence.plan
+  // Nobody knows which of the original's features the smaller case still has, but a safety rule needs this one.
+  const features = original.plan.features.filter((one) => one === SCRATCH_DATABASE)
+  const plan = reduction ? { ...reduction.case.plan, features } : found.trial.evidence.plan
   const runs = { ...counted, instead: first.instead }
   const finding = findingOf(shown, { sides, from: original.header.from, plan, runs, reduction })
   investigation.tell?.('asking whose fault it is')

@@ -119,11 +119,11 @@ function committed({ plan, reference }: Evidence, count: number): Plan {
   const commits = [...last].flatMap(([session, status]): readonly Step[] =>
     status === 'T' ? [{ kind: 'statement', session, statement: statement('COMMIT') }] : [],
   )
-  return { ...plan, steps: [...plan.steps.slice(0, count), ...commits], features: [] }
+  return { ...plan, steps: [...plan.steps.slice(0, count), ...commits] }
 }
 
 function upTo(plan: Plan, count: number): Plan {
-  return { ...plan, steps: plan.steps.slice(0, count), features: [] }
+  return { ...plan, steps: plan.steps.slice(0, count) }
 }
 
 const ROWS = 'rows:'

@@ -103,6 +103,23 @@ test('spellings keep results, and survive a case file', async () => {
   }
 })
 
+test('a scratch plan builds no index outside its database', async () => {
+  const turns = ['CREATE TABLE t (k INT)', 'CREATE INDEX i ON t (k)'].map(
+    (sql) => ['a', sql] as const,
+  )
+  const plan = addStorage(
+    planOfSessions(turns),
+    { ...context, supports: (one) => one !== 'attach-file' },
+    diceOf(1),
+  )
+  const getLast = async (one: Plan) =>
+    (await runAlone(one)).evidence.subject.records.at(-1)?.outcomes[0]
+  expect(await getLast(plan)).toMatchObject({ kind: 'done' })
+  expect(await getLast({ ...plan, steps: plan.steps.slice(1) })).toMatchObject({
+    errorClass: 'not-sent',
+  })
+})
+
 test('only references change their case', () => {
   expect(respell('CREATE TABLE t (k INT, UNIQUE (k))', 'upper:k')).toBe(
     'CREATE TABLE t (k INT, UNIQUE (K))',

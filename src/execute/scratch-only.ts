@@ -1,0 +1,32 @@
+import type { StepRecord } from '../model/history.js'
+import { isSuccess, type Reply } from '../model/outcome.js'
+import { type Plan, SCRATCH_DATABASE, statementAt } from '../model/plan.js'
+
+const ADDS_INDEX =
+  /^(?:CREATE (?:UNIQUE )?INDEX|ALTER TABLE .*\bADD\b.*\b(?:PRIMARY KEY|UNIQUE))\b/is
+
+/**
+ * DuckDB can abort if an index is built over rows that another client's transaction still sees. So a
+ * plan that was generated for a scratch database builds no index outside of it, even if its USE
+ * failed or was reduced away. Returns the reply for a step that must not be sent.
+ */
+export function withholdOutsideScratch(
+  plan: Plan,
+  stepIndex: number,
+  records: readonly StepRecord[],
+): Reply | undefined {
+  const getSql = (at: number) => statementAt(plan, at)?.sql ?? ''
+  if (!plan.features.includes(SCRATCH_DATABASE) || !ADDS_INDEX.test(getSql(stepIndex)))
+    return undefined
+  const own = records.filter(({ session }) => session === plan.steps[stepIndex]?.session)
+  const move = own.findLast(
+    (one) => plan.steps[one.stepIndex]?.kind === 'open' || /^USE\b/i.test(getSql(one.stepIndex)),
+  )
+  if (move && isSuccess(move.outcomes[0]) && getSql(move.stepIndex).includes('${db:'))
+    return undefined
+  const message = 'it builds an index, and its session is not in the scratch database'
+  return {
+    outcomes: [{ kind: 'error', errorClass: 'not-sent', message }],
+    status: own.at(-1)?.status,
+  }
+}
