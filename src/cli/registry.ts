@@ -8,6 +8,7 @@ import { differential } from '../../oracles/differential/differential.js'
 import { failover as failoverOracle } from '../../oracles/failover/failover.js'
 import { internalErrors } from '../../oracles/internal-errors/internal-errors.js'
 import { isolation } from '../../oracles/isolation/isolation.js'
+import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { leaks } from '../../oracles/leaks/leaks.js'
 import { noOutage } from '../../oracles/no-outage/no-outage.js'
 import { noStall } from '../../oracles/no-stall/no-stall.js'
@@ -80,6 +81,7 @@ export const ORACLES: readonly Oracle[] = [
   leaks,
   differential,
   internalErrors,
+  lakeModel,
   reopening,
   catalogInvariants,
   partitioning,

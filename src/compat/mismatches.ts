@@ -55,6 +55,7 @@ const STORED = {
   'database-lists-diverge': 'nodes list different databases',
   'catalog-invariant': ({ variant, detail }) => `${variant} does not hold: ${detail}`,
   'catalog-table-missing': ({ detail }) => `a table of the catalog is missing: seen ${detail}`,
+  'lake-model': ({ variant, detail }) => `DuckLake ${variant}${detail ? ` (${detail})` : ''}`,
   'filter-count': ({ expected, actual }) =>
     `a filter keeps ${actual} rows, and its condition is true for ${expected}`,
   'where-partition': ({ counts: [whenTrue, whenFalse, whenNull, all] = [] }) =>

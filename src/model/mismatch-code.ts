@@ -57,6 +57,7 @@ export const MISMATCH_CODES = [
   'database-lists-diverge',
   'catalog-invariant',
   'catalog-table-missing',
+  'lake-model',
   // Queries that must agree with each other.
   'filter-count',
   'where-partition',
@@ -142,6 +143,8 @@ export interface MismatchFacts {
   /** The printed cells of one wrong row. Absent if the row is too long for a headline. */
   readonly expectedRow?: readonly string[]
   readonly actualRow?: readonly string[]
+  /** The kinds of operation that preceded the mismatch. They distinguish bugs with the same symptom. */
+  readonly operations?: readonly string[]
   /** Row counts that contradict each other. */
   readonly counts?: readonly string[]
   /** The two nodes whose final states differ. */

@@ -13,6 +13,7 @@ const factsSchema = z
     expectedRow: texts,
     actualRow: texts,
     counts: texts,
+    operations: texts,
     nodes: texts,
     modes: texts,
     divergence: z.object({

@@ -39,7 +39,10 @@ export async function readState(
 ): Promise<StateReport | StateUnavailable> {
   const catalog = await run(catalogQuery(schema) + (mayHaveMacros ? macroQuery(schema) : ''))
   if (catalog.kind !== 'rows') return unavailable(node, 'the catalog could not be read', catalog)
-  const all = catalogEntries(asTexts(catalog))
+  // Older DuckLake clients list their catalog database, which holds paths and times.
+  const all = catalogEntries(asTexts(catalog)).filter(
+    ({ database }) => !database.startsWith('__ducklake_metadata_'),
+  )
   const stored = new Map(all.flatMap((one) => (one.columns ? [[placeOf(one), one.columns]] : [])))
   const tables = all
     .filter((entry) => entry.kind === 'table')

@@ -17,8 +17,14 @@ export function symptomKey(key: DifferenceKey): string {
 export function mismatchKey({ key, mismatch, evidence }: CaseDifference): string {
   const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
   if (hasNoStatement) return JSON.stringify([symptomKey(key), key.oracle])
+  if (key.operations) return JSON.stringify([symptomKey(key), key.operations])
   if (isOfAnyStatement(key) || key.kind === 'invariant') return symptomKey(key)
   return JSON.stringify([symptomKey(key), key.skeleton, key.format, key.edge])
+}
+
+/** Whether a mismatch followed all the operations that a finding with the same symptom needs. */
+function hasOperationsOf(key: DifferenceKey, finding: DifferenceKey): boolean {
+  return finding.operations?.every((operation) => key.operations?.includes(operation)) ?? true
 }
 
 /** Recognizes further occurrences of a finding, so that triage does not reduce the same mismatch again. */
@@ -26,6 +32,8 @@ export class Repeats {
   private readonly byKey = new Map<string, string>()
   /** By symptom: the findings that were reduced to a single statement. */
   private readonly bySymptom = new Map<string, (GroupMember & { needs: readonly string[] })[]>()
+  /** The findings whose oracle lists operations. Their symptom alone does not identify them. */
+  private readonly withOperations: GroupMember[] = []
 
   addMismatch(id: string, difference: CaseDifference): void {
     this.byKey.set(mismatchKey(difference), id)
@@ -38,6 +46,7 @@ export class Repeats {
 
   addReduced(member: GroupMember): void {
     const { key, plan, isMinimal, elsewhere } = member
+    if (key.operations) this.withOperations.push(member)
     // A finding that does not fail the run must not excuse other statements.
     if (!isMinimal || plan.steps.length > 1 || elsewhere !== undefined) return
     const others = this.bySymptom.get(symptomKey(key)) ?? []
@@ -47,7 +56,12 @@ export class Repeats {
   /** Returns the id of the finding with this fingerprint, or with this symptom and no feature that the statement lacks. */
   find(difference: CaseDifference): string | undefined {
     const { key } = difference
-    const same = this.byKey.get(mismatchKey(difference)) ?? this.byKey.get(symptomKey(key))
+    const same =
+      this.byKey.get(mismatchKey(difference)) ??
+      this.byKey.get(symptomKey(key)) ??
+      this.withOperations.find(
+        (one) => symptomKey(one.key) === symptomKey(key) && hasOperationsOf(key, one.key),
+      )?.id
     const candidates = this.bySymptom.get(symptomKey(key))
     if (same !== undefined || !candidates) return same
     const features = readStatementFeatures(difference)

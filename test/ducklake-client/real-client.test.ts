@@ -25,7 +25,7 @@ const CASES = 3
 const TIMEOUT_MS = 300_000
 const ORACLES = [differential, state, catalogInvariants]
 const extensions = findExtensions()
-const extensionDirectory = 'folder' in extensions ? extensions.folder : undefined
+const extensionDirectory = 'folder' in extensions ? extensions.folder : ''
 
 const postgres = extensionDirectory ? await startPostgres() : { reason: 'nobody needs one' }
 const missing =

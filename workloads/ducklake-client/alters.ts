@@ -1,126 +1,122 @@
-import { type Dice, freshNumber, reach } from '../../src/building-blocks.js'
-import { allIdle, someSession } from '../plan-state.js'
-import { WIDER } from './column-types.js'
-import { addColumn } from './tables.js'
-import { change, inLake, type LakeClientPlanState, type LakeTable, someTable } from './world.js'
+import { drawDefault, drawSmallType, type LakeColumn, printType, widen } from './column-types.js'
+import { type Actions, emit, qualify, replaceTable, type Turn } from './state.js'
+import { defineColumn, drawColumnName, drawType, findFreeName } from './tables.js'
 
-type Alter = (world: LakeClientPlanState, table: LakeTable, dice: Dice) => string | undefined
-
-const ALTERS: readonly Alter[] = [
-  addColumn,
-  addColumn,
-  dropColumn,
-  renameColumn,
-  widenColumn,
-  setDefault,
-  nullability,
-  partition,
-  sort,
-  renameTable,
-]
-
-/** ALTER TABLE in one of its forms, while no transaction is open. If the chosen form does not fit the table, nothing is sent. */
-export function alterTable(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle'])
-  const table = someTable(world, dice)
-  if (!session || !table || !allIdle(world)) return
-  const place = inLake(table.name)
-  const what = alteration(world, table, dice)
-  if (what !== undefined) change(world, session, `ALTER TABLE ${place} ${what}`)
+export const ALTERS: Actions = {
+  'add-column': (turn) => {
+    const { columns } = turn.table
+    const column = { name: drawColumnName(columns, turn), type: drawType(turn) }
+    alter(turn, `ADD COLUMN ${defineColumn(column, turn)}`, [...columns, column])
+  },
+  'drop-column': (turn) => {
+    const column = pickColumn(turn, ({ name }) => name !== 'k')
+    if (column) alter(turn, `DROP COLUMN ${column.name}`, replace(turn.table.columns, column))
+  },
+  'rename-column': (turn) => {
+    const column = pickColumn(turn, ({ name }) => name !== 'k')
+    if (!column) return
+    const name = drawColumnName(turn.table.columns, turn)
+    alter(
+      turn,
+      `RENAME COLUMN ${column.name} TO ${name}`,
+      replace(turn.table.columns, column, { name }),
+    )
+  },
+  'widen-column': (turn) => {
+    const column = pickColumn(turn, ({ type }) => printType(widen(type)) !== printType(type))
+    if (!column) return
+    const type = widen(column.type)
+    alter(
+      turn,
+      `ALTER ${column.name} TYPE ${printType(type)}`,
+      replace(turn.table.columns, column, { type }),
+    )
+  },
+  'set-default': (turn) => {
+    const column = pickColumn(turn, ({ type }) => type.kind === 'small')
+    if (!column) return
+    const set = `SET DEFAULT ${drawDefault(column.type, turn.dice)}`
+    alter(turn, `ALTER ${column.name} ${turn.dice.pick([set, set, 'DROP DEFAULT'])}`)
+  },
+  nullability: (turn) => {
+    const column = turn.dice.pick(turn.table.columns)
+    const isRequired = !column.isRequired
+    alter(
+      turn,
+      `ALTER ${column.name} ${isRequired ? 'SET' : 'DROP'} NOT NULL`,
+      replace(turn.table.columns, column, { isRequired }),
+    )
+  },
+  'alter-field': alterField,
 }
 
-/** The text after ALTER TABLE. `table` then describes the table as altered. */
-export function alteration(
-  world: LakeClientPlanState,
-  table: LakeTable,
-  dice: Dice,
-): string | undefined {
-  return dice.pick(ALTERS)(world, table, dice)
+export const LAYOUTS: Actions = {
+  partition: (turn) => {
+    const keys = drawKeys(turn, ({ name, type }) => {
+      const isTime = /^(?:DATE|TIMESTAMP)/.test(printType(type))
+      if (isTime) return [name, ...['year', 'month', 'day'].map((part) => `${part}(${name})`)]
+      // Partitioning by k itself makes one file per row, which is slow.
+      if (name === 'k') return ['bucket(2, k)', 'bucket(3, k)', 'bucket(4, k)', 'k']
+      return [name, name, `bucket(2, ${name})`]
+    })
+    alter(turn, turn.dice.chance(1, 6) ? 'RESET PARTITIONED BY' : `SET PARTITIONED BY (${keys})`)
+  },
+  sort: (turn) => {
+    const keys = drawKeys(turn, ({ name }) => {
+      const order = turn.dice.pick(['ASC', 'DESC', 'ASC NULLS FIRST', 'DESC NULLS FIRST'])
+      const computed = name === 'k' ? ['(k % 3)', '(-k)'] : [`(${name} IS NULL)`]
+      return [name, name, ...computed].map((key) => `${key} ${order}`)
+    })
+    alter(turn, turn.dice.chance(1, 6) ? 'RESET SORTED BY' : `SET SORTED BY (${keys})`)
+  },
 }
 
-function freeColumn({ columns, traits }: LakeTable, dice: Dice) {
-  const free = columns.filter(({ name }) => name !== 'k')
-  return free.length === 0 || traits.has('sorted') ? undefined : dice.pick(free)
+function drawKeys(
+  { table, dice }: Turn,
+  listForms: (column: LakeColumn) => readonly string[],
+): string {
+  const scalars = table.columns.filter(({ type }) => !/STRUCT|MAP|\[/.test(printType(type)))
+  const chosen = new Set(Array.from({ length: dice.pick([1, 1, 2]) }, () => dice.pick(scalars)))
+  return [...chosen].map((column) => dice.pick(listForms(column))).join(', ')
 }
 
-function dropColumn(world: LakeClientPlanState, table: LakeTable, dice: Dice): string | undefined {
-  const column = freeColumn(table, dice)
-  if (!column || table.columns.length < 3) return undefined
-  reach(world, 'drop-column')
-  table.columns = table.columns.filter((one) => one !== column)
-  return `DROP COLUMN ${column.name}`
+function alterField(turn: Turn): void {
+  const column = pickColumn(turn, ({ type }) => type.kind === 'struct')
+  if (column?.type.kind !== 'struct') return
+  const { fields: old } = column.type
+  const [field, type] = [turn.dice.pick(old), drawSmallType(turn.dice)]
+  const name = findFreeName(['x', 'y', 'z', 'w'], old)
+  const forms: (readonly [string, readonly LakeColumn[]])[] = []
+  if (old.length > 1) forms.push([`DROP COLUMN ${column.name}.${field.name}`, replace(old, field)])
+  if (name)
+    forms.push(
+      [`ADD COLUMN ${column.name}.${name} ${printType(type)}`, [...old, { name, type }]],
+      [`RENAME COLUMN ${column.name}.${field.name} TO ${name}`, replace(old, field, { name })],
+    )
+  const [action, fields] = turn.dice.pick(forms)
+  alter(turn, action, replace(turn.table.columns, column, { type: { kind: 'struct', fields } }))
 }
 
-function renameColumn(
-  world: LakeClientPlanState,
-  table: LakeTable,
-  dice: Dice,
-): string | undefined {
-  const column = freeColumn(table, dice)
-  if (!column) return undefined
-  reach(world, 'rename-column')
-  const name = `c${freshNumber(world)}`
-  table.columns = table.columns.map((one) => (one === column ? { ...one, name } : one))
-  return `RENAME COLUMN ${column.name} TO ${name}`
+/** Prefers the newest column, so that several ALTERs meet on one. */
+function pickColumn(
+  { table, dice }: Turn,
+  fits: (column: LakeColumn) => boolean,
+): LakeColumn | undefined {
+  const columns = table.columns.filter(fits)
+  return columns.length === 0 || dice.chance(1, 2) ? columns.at(-1) : dice.pick(columns)
 }
 
-function widenColumn(world: LakeClientPlanState, table: LakeTable): string | undefined {
-  const column = table.columns.find(({ type }) => WIDER[type] !== undefined)
-  if (!column || table.traits.has('sorted')) return undefined
-  reach(world, 'widen-column')
-  const type = WIDER[column.type] as string
-  table.traits.add('retyped')
-  table.columns = table.columns.map((one) => (one === column ? { ...one, type } : one))
-  return `ALTER COLUMN ${column.name} SET DATA TYPE ${type}`
+/** Without `change`, removes the column. */
+function replace(
+  columns: readonly LakeColumn[],
+  old: LakeColumn,
+  change?: Partial<LakeColumn>,
+): readonly LakeColumn[] {
+  if (!change) return columns.filter((column) => column !== old)
+  return columns.map((column) => (column === old ? { ...old, ...change } : column))
 }
 
-function setDefault(world: LakeClientPlanState, table: LakeTable, dice: Dice): string | undefined {
-  const column = table.columns.find(({ type }) => type === 'VARCHAR' || type === 'INTEGER')
-  if (!column) return undefined
-  reach(world, 'set-default')
-  const { name } = column
-  return dice.chance(1, 3)
-    ? `ALTER COLUMN ${name} DROP DEFAULT`
-    : `ALTER COLUMN ${name} SET DEFAULT '${dice.below(9)}'`
-}
-
-/** SET NOT NULL fails on both sides if the column has a NULL. */
-function nullability(world: LakeClientPlanState, table: LakeTable, dice: Dice): string {
-  reach(world, 'nullability')
-  const name = dice.chance(2, 3) ? 'k' : dice.pick(table.columns).name
-  return `ALTER COLUMN ${name} ${dice.chance(1, 2) ? 'SET' : 'DROP'} NOT NULL`
-}
-
-const BY_TIME = new Set(['DATE', 'TIMESTAMP'])
-
-function partition(world: LakeClientPlanState, table: LakeTable, dice: Dice): string {
-  reach(world, 'partition')
-  if (table.traits.has('partitioned') && dice.chance(1, 3)) {
-    table.traits.delete('partitioned')
-    return 'RESET PARTITIONED BY'
-  }
-  table.traits.add('partitioned')
-  const time = table.columns.find(({ type }) => BY_TIME.has(type))
-  const keys = ['k', 'bucket(4, k)', ...(time ? [`year(${time.name})`, `month(${time.name})`] : [])]
-  return `SET PARTITIONED BY (${dice.pick(keys)})`
-}
-
-function sort(world: LakeClientPlanState, table: LakeTable, dice: Dice): string | undefined {
-  if (table.traits.has('sorted')) {
-    table.traits.delete('sorted')
-    return 'RESET SORTED BY'
-  }
-  if (table.traits.has('retyped')) return undefined
-  reach(world, 'sort')
-  table.traits.add('sorted')
-  return `SET SORTED BY (k ${dice.pick(['ASC', 'DESC', 'ASC NULLS LAST', 'DESC NULLS FIRST'])})`
-}
-
-function renameTable(world: LakeClientPlanState, table: LakeTable): string | undefined {
-  if (world.views.some(({ of }) => of === table)) return undefined
-  reach(world, 'rename-table')
-  const [schema] = table.name.split('.')
-  const name = `t${freshNumber(world)}`
-  table.name = `${schema}.${name}`
-  return `RENAME TO ${name}`
+function alter(turn: Turn, action: string, columns = turn.table.columns): void {
+  emit(turn, `ALTER TABLE ${qualify(turn.table)} ${action}`)
+  replaceTable(turn, turn.table, { ...turn.table, columns })
 }

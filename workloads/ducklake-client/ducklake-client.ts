@@ -1,61 +1,127 @@
-import { type Dice, defineWorkload, planFrom, story } from '../../src/building-blocks.js'
+import {
+  type Dice,
+  defineWorkload,
+  type Plan,
+  planFrom,
+  reach,
+  send,
+  story,
+  type WorkloadContext,
+} from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
-import { alterTable } from './alters.js'
-import { attachAgain, attachNew, reattach } from './attach.js'
-import { lookAtEverything, readCatalog, readTable } from './reads.js'
-import { changeRows, insertStream } from './rows.js'
-import { comment, createMacro, createSchema, createTable, createView, dropTable } from './tables.js'
-import { beginSomewhere, conflict, finishAll, finishSomewhere } from './transactions.js'
-import { keepUp, setOption } from './upkeep.js'
-import { type LakeClientPlanState, newWorld } from './world.js'
+import { newPlan } from '../plan-state.js'
+import { LAYOUTS } from './alters.js'
+import { attach } from './attach.js'
+import { CATALOG_READS } from './catalog-reads.js'
+import { addBookmark, READS, readBookmark } from './reads.js'
+import { INSERTS } from './rows.js'
+import {
+  type Actions,
+  emit,
+  type LakeState,
+  listTables,
+  qualify,
+  runAction,
+  type Turn,
+  uses,
+} from './state.js'
+import { CHANGES, drawChange, drawFeatures, listEnabled } from './swarm.js'
+import { createTable } from './tables.js'
+import { beginTransaction, endTransaction } from './transactions.js'
 
-/** Steps kept free for ending the transactions and for the last reads. */
-const CLOSING_STEPS = 43
+/** Steps kept free for the last action, the open transactions and the final reads. */
+const CLOSING_STEPS = 28
+const FINAL_BOOKMARKS_MAX = 6
 
 export const ducklakeClient = defineWorkload({
   name: 'ducklake-client',
   summary:
-    'The real DuckLake client: one session on a catalog in a DuckDB file and on one in the endpoint.',
+    'The real DuckLake client: writes, DDL, conflicts and maintenance, checked against plain tables.',
   requires: ['ducklake-client'],
   features: featuresOf('ducklake-client'),
   plan: (context) =>
-    story<LakeClientPlanState>({
-      begin: (dice) => furnish(newWorld(context), dice),
-      intents: [
-        { weight: 3, act: createTable },
-        { weight: 1, act: dropTable },
-        { weight: 1, act: createSchema },
-        { weight: 1, act: createView },
-        { weight: 1, act: createMacro },
-        { weight: 1, act: comment },
-        { weight: 6, act: alterTable },
-        { weight: 14, act: changeRows },
-        { weight: 2, act: insertStream },
-        { weight: 7, act: readTable },
-        { weight: 2, act: readCatalog },
-        { weight: 4, act: beginSomewhere },
-        { weight: 5, act: finishSomewhere },
-        { weight: 5, act: conflict },
-        { weight: 4, act: keepUp },
-        { weight: 2, act: setOption },
-        { weight: 1, act: attachAgain },
-      ],
-      length: { min: 20, max: 60 },
+    story<LakeState>({
+      begin: (dice) => startCase(context, dice),
+      intents: [{ weight: 1, act: addChange }],
+      length: { min: 6, max: 20 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
-      end: endStory,
+      end: finishCase,
     }),
 })
 
-function furnish(world: LakeClientPlanState, dice: Dice): LakeClientPlanState {
-  attachNew(world, dice)
-  createTable(world, dice)
-  createTable(world, dice)
-  return world
+function startCase(context: WorkloadContext, dice: Dice): LakeState {
+  const state: LakeState = {
+    ...newPlan(context, { a: 'leader', b: 'leader' }),
+    enabled: drawFeatures(dice),
+    tables: [],
+    transactions: new Map(),
+    schemas: ['main'],
+    bookmarks: [],
+  }
+  const author = { state, session: 'a', dice }
+  attach(state, dice)
+  if (uses(author, 'read-as-text')) emit(author, 'SET GLOBAL pg_use_text_protocol = true')
+  if (state.enabled.has('transaction') && dice.chance(1, 6)) beginTransaction(author)
+  for (let left = dice.pick([1, 1, 2]); left > 0; left -= 1) {
+    createTable(author)
+    if (dice.chance(1, 2)) runEnabled(LAYOUTS, takeTurn(author))
+    runEnabled(INSERTS, takeTurn(author))
+  }
+  bookmarkIfRead(state, dice)
+  return state
 }
 
-function endStory(world: LakeClientPlanState, dice: Dice) {
-  finishAll(world)
-  if (dice.chance(1, 2)) reattach(world)
-  lookAtEverything(world, dice)
-  return planFrom(world.script)
+/** Adds one change. Its session, the transaction boundaries around it and the reads after it are drawn independently. */
+function addChange(state: LakeState, dice: Dice): void {
+  const { enabled, transactions } = state
+  const isConcurrent = enabled.has('conflict') && transactions.size > 0
+  const author = { state, dice, session: isConcurrent ? dice.pick(['a', 'b']) : 'a' }
+  if (author.session === 'b') reach(state, 'conflict')
+  if (
+    enabled.has('transaction') &&
+    !transactions.has(author.session) &&
+    dice.chance(1, isConcurrent ? 4 : 2)
+  )
+    beginTransaction(author)
+  const change = drawChange(state, dice)
+  runAction(CHANGES, change, takeTurn(author))
+  const endsOneIn = enabled.has('conflict') ? 3 : 4
+  for (const session of [...transactions.keys()])
+    if (dice.chance(1, endsOneIn)) endTransaction({ ...author, session })
+  bookmarkIfRead(state, dice)
+  if (dice.chance(1, 2)) runEnabled(READS, takeTurn(author))
+}
+
+function finishCase(state: LakeState, dice: Dice): Plan {
+  for (const session of [...state.transactions.keys()]) endTransaction({ state, session, dice })
+  const turn = takeTurn({ state, session: 'a', dice })
+  for (const table of state.tables) emit(turn, `SELECT * FROM ${qualify(table)}`)
+  for (let left = 3; left > 0; left -= 1) runEnabled(READS, turn)
+  const bookmarks = state.enabled.has('time-travel') ? [...state.bookmarks] : []
+  while (bookmarks.length > FINAL_BOOKMARKS_MAX) bookmarks.splice(dice.below(bookmarks.length), 1)
+  for (const bookmark of bookmarks) readBookmark(turn, bookmark)
+  const hasRoom = state.script.steps.length + CATALOG_READS.length <= state.context.maxSteps
+  if (hasRoom && uses(turn, 'snapshots'))
+    for (const read of CATALOG_READS) send(state.script, 'a', read)
+  return planFrom(state.script)
+}
+
+/** Prefers the table that was created or altered last. */
+function takeTurn(author: Omit<Turn, 'table'>): Turn {
+  if (listTables(author).length === 0) createTable(author)
+  const tables = listTables(author)
+  return {
+    ...author,
+    table: author.dice.pick(author.dice.chance(1, 2) ? tables : tables.slice(-1)),
+  }
+}
+
+function runEnabled(actions: Actions, turn: Turn): void {
+  const names = listEnabled(turn.state, actions)
+  if (names.length > 0) runAction(actions, turn.dice.pick(names), turn)
+}
+
+function bookmarkIfRead(state: LakeState, dice: Dice): void {
+  const isRead = state.enabled.has('time-travel') || state.enabled.has('table-changes')
+  if (isRead && dice.chance(3, 4)) addBookmark({ state, dice })
 }

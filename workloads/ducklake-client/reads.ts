@@ -1,182 +1,68 @@
-import { columnType, type Dice, reach } from '../../src/building-blocks.js'
-import { someSession } from '../plan-state.js'
-import { drawPresentLiteral } from './column-types.js'
-import {
-  bag,
-  inLake,
-  LAKE,
-  type LakeClientPlanState,
-  type LakeTable,
-  METADATA,
-  ordered,
-  say,
-  someTable,
-} from './world.js'
+import { freshNumber } from '../../src/building-blocks.js'
+import { listPaths } from './column-types.js'
+import { drawFilter } from './filters.js'
+import { type Actions, type Bookmark, emit, LAKE, qualify, type Turn, uses } from './state.js'
 
-type Read = (world: LakeClientPlanState, table: LakeTable, dice: Dice) => ReturnType<typeof bag>
-
-const READS: readonly Read[] = [whole, whole, counted, filtered, versioned, versioned, changed]
-
-export function readTable(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
-  const table = someTable(world, dice)
-  if (!session || !table) return
-  if (dice.chance(1, 6)) {
-    travelToMoment(world, { session, table, version: likelyVersion(world, table, dice) })
-  } else say(world, session, dice.pick(READS)(world, table, dice))
+export const READS: Actions = {
+  read: (turn) => emit(turn, drawQuery(turn, qualify(turn.table))),
+  'time-travel': (turn) => {
+    const { bookmarks } = turn.state
+    if (bookmarks.length > 0) readBookmark(turn, turn.dice.pick(bookmarks))
+  },
+  'table-changes': readChanges,
 }
 
-interface Journey {
-  readonly session: string
-  readonly table: LakeTable
-  readonly version: number
+/** Remembers the newest snapshot in session `a`. */
+export function addBookmark(turn: Pick<Turn, 'state' | 'dice'>): void {
+  const { state } = turn
+  if (state.transactions.has('a') || state.tables.length === 0) return
+  const variable = `v${freshNumber(state)}`
+  const isTime = uses(turn, 'time-travel-by-time')
+  const query = isTime
+    ? `SELECT max(snapshot_time) FROM ${LAKE}.snapshots()`
+    : `SELECT id::BIGINT FROM ${LAKE}.current_snapshot()`
+  emit({ state, session: 'a' }, `SET VARIABLE ${variable} = (${query})`)
+  const unit = isTime ? 'TIMESTAMP' : 'VERSION'
+  state.bookmarks = [...state.bookmarks, { variable, unit, tables: state.tables }]
 }
 
-/** The time of a snapshot differs between the sides, so each side takes it from its own list of snapshots. */
-function travelToMoment(world: LakeClientPlanState, { session, table, version }: Journey): void {
-  reach(world, 'time-travel-by-time')
-  const time = `SELECT snapshot_time FROM ${LAKE}.snapshots() WHERE snapshot_id = ${version}`
-  say(world, session, `SET VARIABLE moment = (${time})`)
-  const rows = `SELECT * FROM ${inLake(table.name)} AT (TIMESTAMP => getvariable('moment'))`
-  say(world, session, bag(rows))
+export function readBookmark(turn: Turn, { variable, unit, tables }: Bookmark): void {
+  const table = tables.find(({ id }) => id === turn.table.id) ?? turn.dice.pick(tables)
+  const source = `${qualify(table)} AT (${unit} => getvariable('${variable}'))`
+  emit({ ...turn, session: 'a' }, drawQuery({ ...turn, table }, source))
 }
 
-function whole(world: LakeClientPlanState, { name }: LakeTable) {
-  reach(world, 'read')
-  return bag(`SELECT * FROM ${inLake(name)}`)
+function readChanges(turn: Turn): void {
+  const { state, dice } = turn
+  const bookmarks = state.bookmarks.filter(({ unit }) => unit === 'VERSION')
+  if (bookmarks.length === 0) return
+  const lastAt = Math.max(dice.below(bookmarks.length), dice.below(bookmarks.length))
+  const [first, last] = [bookmarks[dice.below(lastAt + 1)], bookmarks[lastAt]] as [
+    Bookmark,
+    Bookmark,
+  ]
+  const table = dice.pick(last.tables)
+  const feed = dice.pick(['changes', 'insertions', 'deletions'])
+  const range = [first, last].map(({ variable }) => `getvariable('${variable}')`).join(', ')
+  const source = `ducklake_table_${feed}('${LAKE}', '${table.schema}', '${table.name}', ${range})`
+  const names = ['snapshot_id', 'rowid', ...table.columns.map(({ name }) => name)]
+  const chosen = names.filter(() => dice.chance(2, 3))
+  if (dice.chance(1, 3)) chosen.reverse()
+  const list = chosen.length > 0 && dice.chance(2, 3) ? chosen.join(', ') : '*'
+  const filter = dice.chance(1, 5) ? ` WHERE ${drawFilter(table, dice)}` : ''
+  emit({ state, session: 'a' }, `SELECT ${list} FROM ${source}${filter}`)
 }
 
-/** The client answers a count from the catalog alone. */
-function counted(world: LakeClientPlanState, { name }: LakeTable) {
-  reach(world, 'count')
-  return ordered(`SELECT count(*) AS row_count FROM ${inLake(name)}`, 'one row')
-}
-
-/** The client skips files whose statistics rule the value out. */
-function filtered(world: LakeClientPlanState, { name, columns }: LakeTable, dice: Dice) {
-  reach(world, 'filter')
-  const column = dice.pick(columns)
-  const type = columnType(column.type)
-  const value = drawPresentLiteral(column.type, dice)
-  const isExact = type.exact === true && type.nested !== true
-  const how = isExact ? dice.pick(['=', '>=', '<', '<>', 'IS DISTINCT FROM']) : '='
-  const condition = dice.chance(1, 5) ? `${column.name} IS NULL` : `${column.name} ${how} ${value}`
-  return bag(`SELECT * FROM ${inLake(name)} WHERE ${condition}`)
-}
-
-/** The version may have been expired, or be older than the table. Both sides then give an error. */
-function versioned(world: LakeClientPlanState, table: LakeTable, dice: Dice) {
-  reach(world, 'time-travel')
-  const version = dice.chance(5, 6) ? likelyVersion(world, table, dice) : someVersion(world, dice)
-  return bag(`SELECT * FROM ${inLake(table.name)} AT (VERSION => ${version})`)
-}
-
-function changed(world: LakeClientPlanState, lakeTable: LakeTable, dice: Dice) {
-  reach(world, 'table-changes')
-  const [schema, table] = lakeTable.name.split('.')
-  const [from, to] = [0, 1].map(() => likelyVersion(world, lakeTable, dice)).sort((a, b) => a - b)
-  const what = dice.pick(['changes', 'insertions', 'deletions'])
-  return bag(
-    `SELECT * FROM ducklake_table_${what}('${LAKE}', '${schema}', '${table}', ${from}, ${to})`,
-  )
-}
-
-function likelyVersion(
-  { snapshotsMin }: LakeClientPlanState,
-  { since }: LakeTable,
-  dice: Dice,
-): number {
-  return since + dice.below(Math.max(1, snapshotsMin - since + 1))
-}
-
-export function someVersion({ snapshotsMax }: LakeClientPlanState, dice: Dice): number {
-  return dice.below(snapshotsMax + 1)
-}
-
-export function readCatalog(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice)
-  if (!session) return
-  const view = world.views.length > 0 ? dice.pick(world.views) : undefined
-  if (view && dice.chance(1, 2)) {
-    reach(world, 'read-view')
-    say(world, session, bag(`SELECT * FROM ${inLake(view.name)}`))
-    return
+/** Counts, bounds, sorts and filters each use the catalog's statistics in a different way. */
+function drawQuery(turn: Turn, source: string): string {
+  const { table, dice } = turn
+  const { name } = dice.pick(listPaths(table.columns).filter(({ type }) => type.kind === 'small'))
+  const from = `FROM ${source}${uses(turn, 'filter') ? ` WHERE ${drawFilter(table, dice)}` : ''}`
+  if (uses(turn, 'count')) {
+    const bounds = `min(${name}) AS low, max(${name}) AS high`
+    return `SELECT ${dice.pick(['count(*) AS n', `count(${name}) AS n`, bounds])} ${from}`
   }
-  reach(world, 'snapshots')
-  say(world, session, dice.chance(1, 2) ? SNAPSHOTS : TABLE_INFO)
-}
-
-/** The time of a snapshot is left out, because it differs between the sides. */
-const SNAPSHOTS = ordered(
-  `SELECT snapshot_id, schema_version, changes, author, commit_message, commit_extra_info
-FROM ${LAKE}.snapshots() ORDER BY snapshot_id`,
-  'ordered by the snapshot, without its time',
-)
-
-/** UUIDs and file sizes are left out, because they differ between the sides. */
-const TABLE_INFO = bag(
-  `SELECT table_name, schema_id, table_id, file_count, delete_file_count FROM ${LAKE}.table_info()`,
-  'no order was asked for; UUIDs and sizes of files are left out',
-)
-
-const VERSIONS_READ_MAX = 6
-const TABLES_READ_BY_TIME = 2
-
-/** Without times, UUIDs, paths and sizes, which differ between the sides, and ids of delete files, which have no order. */
-const CATALOG: Readonly<Record<string, string>> = {
-  ducklake_snapshot: 'snapshot_id, schema_version, next_catalog_id, next_file_id',
-  ducklake_snapshot_changes: 'snapshot_id, changes_made, author, commit_message, commit_extra_info',
-  ducklake_table: 'table_id, begin_snapshot, end_snapshot, schema_id, table_name',
-  ducklake_column:
-    'column_id, begin_snapshot, end_snapshot, table_id, column_order, column_name, column_type, initial_default, default_value, nulls_allowed, parent_column',
-  ducklake_data_file:
-    'data_file_id, table_id, begin_snapshot, end_snapshot, record_count, row_id_start, partition_id, mapping_id, partial_max',
-  ducklake_delete_file:
-    'table_id, begin_snapshot, end_snapshot, data_file_id, delete_count, partial_max',
-  ducklake_table_stats: 'table_id, record_count, next_row_id',
-  ducklake_table_column_stats:
-    'table_id, column_id, contains_null, contains_nan, min_value, max_value',
-  ducklake_file_column_stats:
-    'data_file_id, table_id, column_id, value_count, null_count, min_value, max_value, contains_nan',
-  ducklake_schema_versions: 'begin_snapshot, schema_version, table_id',
-  ducklake_inlined_data_tables: 'table_id, table_name, schema_version',
-  ducklake_partition_info: 'partition_id, table_id, begin_snapshot, end_snapshot',
-  ducklake_tag: 'object_id, begin_snapshot, end_snapshot, key, value',
-  ducklake_column_tag: 'table_id, column_id, begin_snapshot, end_snapshot, key, value',
-}
-
-/** A transaction has one time, so a file that it replaces is scheduled for deletion at the time of its snapshot. */
-const REPLACED_FILES = ordered(
-  `SELECT count(*) AS files, count(snapshot_id) AS files_of_snapshots
-FROM ${METADATA}.ducklake_files_scheduled_for_deletion LEFT JOIN ${METADATA}.ducklake_snapshot ON snapshot_time = schedule_start`,
-  'one row',
-)
-
-export function lookAtEverything(world: LakeClientPlanState, dice: Dice): void {
-  for (const { name } of world.tables) say(world, 'b', bag(`SELECT * FROM ${inLake(name)}`))
-  for (const version of versionsToRead(world, dice)) {
-    const there = world.tables.filter(({ since }) => since <= version)
-    const { name } = dice.pick(there.length > 0 ? there : world.tables)
-    say(world, 'a', bag(`SELECT * FROM ${inLake(name)} AT (VERSION => ${version})`))
-  }
-  for (const table of world.tables.slice(0, TABLES_READ_BY_TIME)) {
-    travelToMoment(world, { session: 'a', table, version: table.since })
-  }
-  say(world, 'a', SNAPSHOTS)
-  say(world, 'b', TABLE_INFO)
-  say(world, 'a', REPLACED_FILES)
-  for (const [table, columns] of Object.entries(CATALOG)) {
-    const because = 'no order was asked for; times, UUIDs, paths and sizes are left out'
-    say(world, 'a', bag(`SELECT ${columns} FROM ${METADATA}.${table}`, because))
-  }
-}
-
-function versionsToRead(
-  { snapshotsMin, tables }: LakeClientPlanState,
-  dice: Dice,
-): readonly number[] {
-  if (tables.length === 0) return []
-  const all = Array.from({ length: snapshotsMin + 2 }, (_, index) => index + 1)
-  while (all.length > VERSIONS_READ_MAX) all.splice(dice.below(all.length), 1)
-  return all
+  if (!uses(turn, 'order-by')) return `SELECT * ${from}`
+  const order = dice.pick(['', ' DESC', ' NULLS FIRST'])
+  return `SELECT ${name} ${from} ORDER BY 1${order}${dice.pick(['', '', ' LIMIT 3'])}`
 }

@@ -1,122 +1,134 @@
-import { type Dice, freshNumber, reach } from '../../src/building-blocks.js'
-import { allIdle, someSession } from '../plan-state.js'
-import { drawPresentLiteral, drawType } from './column-types.js'
+import { freshNumber } from '../../src/building-blocks.js'
 import {
-  change,
-  inLake,
-  type LakeClientPlanState,
+  drawBoundaryType,
+  drawDefault,
+  drawNestedType,
+  drawSmallType,
   type LakeColumn,
+  type LakeType,
+  printType,
+} from './column-types.js'
+import { drawKeyFilter } from './filters.js'
+import { selectManyRows } from './rows.js'
+import {
+  type Actions,
+  emit,
+  LAKE,
   type LakeTable,
-  say,
-  someTable,
-  surelyChange,
-} from './world.js'
+  listTables,
+  qualify,
+  replaceTable,
+  type Turn,
+  uses,
+} from './state.js'
 
-const TABLES_MAX = 4
-const COLUMNS_MAX = 5
+/** Names are few, so that dropped and renamed objects are followed by others of the same name. */
+const TABLE_NAMES = ['t1', 't2', 't3', 't4']
+const COLUMN_NAMES = ['c1', 'c2', 'c3', 'c4', 'c5', 'c6']
 
-export function createTable(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle'])
-  if (!session || !allIdle(world) || world.tables.length >= TABLES_MAX) return
-  const source = someTable(world, dice)
-  const name = `${dice.pick(world.schemas)}.t${freshNumber(world)}`
-  if (source && dice.chance(1, 4)) {
-    reach(world, 'create-table-as')
-    const sql = `CREATE TABLE ${inLake(name)} AS SELECT * FROM ${inLake(source.name)}`
-    surelyChange(world, session, sql)
-    world.tables.push(newTable(world, name, source.columns))
-    return
-  }
-  reach(world, 'create-table')
-  const columns = drawColumns(world, dice)
-  const list = columns.map((column) => definition(column, dice)).join(', ')
-  const sql = `CREATE TABLE ${inLake(name)} (${list})`
-  surelyChange(world, session, sql)
-  world.tables.push(newTable(world, name, columns))
+type Author = Omit<Turn, 'table'>
+
+export const TABLE_DDL: Actions = {
+  'create-table': (turn) => createTable(turn),
+  'create-table-as': (turn) => {
+    const table = drawTable(turn)
+    if (!table) return
+    const isCopy = turn.dice.chance(1, 2)
+    const copy = `SELECT * FROM ${qualify(turn.table)} WHERE ${drawKeyFilter(turn.dice)}`
+    emit(
+      turn,
+      `CREATE TABLE ${qualify(table)} AS ${isCopy ? copy : selectManyRows({ ...turn, table })}`,
+    )
+    replaceTable(turn, undefined, isCopy ? { ...table, columns: turn.table.columns } : table)
+  },
+  'replace-table': (turn) => {
+    const name = qualify(turn.table)
+    emit(
+      turn,
+      `CREATE OR REPLACE TABLE ${name} AS SELECT * FROM ${name} WHERE ${drawKeyFilter(turn.dice)}`,
+    )
+    replaceTable(turn, turn.table, { ...turn.table, id: freshNumber(turn.state) })
+  },
+  'drop-table': (turn) => {
+    emit(turn, `DROP TABLE ${qualify(turn.table)}`)
+    replaceTable(turn, turn.table)
+  },
+  'rename-table': (turn) => {
+    const name = findFreeName(TABLE_NAMES, listTables(turn))
+    if (!name) return
+    emit(turn, `ALTER TABLE ${qualify(turn.table)} RENAME TO ${name}`)
+    replaceTable(turn, turn.table, { ...turn.table, name })
+  },
 }
 
-function newTable(
-  { snapshotsMin }: LakeClientPlanState,
-  name: string,
-  columns: readonly LakeColumn[],
-): LakeTable {
-  return { name, columns, traits: new Set(), since: snapshotsMin }
+export const OTHER_DDL: Actions = {
+  'create-schema': (turn) => {
+    if (turn.state.transactions.size > 0) return
+    const name = `s${freshNumber(turn.state)}`
+    emit(turn, `CREATE SCHEMA ${LAKE}.${name}`)
+    turn.state.schemas.push(name)
+    createTable(turn)
+  },
+  'create-view': (turn) => {
+    const name = `${LAKE}.main.v${turn.dice.below(2)}`
+    const query = `SELECT k, count(*) AS row_count FROM ${qualify(turn.table)} GROUP BY k`
+    emit(turn, `CREATE OR REPLACE VIEW ${name} AS ${query}`)
+    emit(turn, `SELECT * FROM ${name}`)
+  },
+  'create-macro': (turn) => {
+    const name = `${LAKE}.main.m${freshNumber(turn.state)}`
+    emit(turn, `CREATE MACRO ${name}(x, y := ${turn.dice.below(9)}) AS x + y`)
+    emit(turn, `SELECT ${name}(1) AS one, ${name}(1, y := 2) AS two`)
+  },
+  comment: (turn) => {
+    const { table, dice } = turn
+    const text = dice.chance(1, 4) ? 'NULL' : `'it''s "comment" ${freshNumber(turn.state)}, ü'`
+    const column = `COLUMN ${qualify(table)}.${dice.pick(table.columns).name}`
+    emit(turn, `COMMENT ON ${dice.pick([`TABLE ${qualify(table)}`, column])} IS ${text}`)
+  },
 }
 
-function drawColumns(world: LakeClientPlanState, dice: Dice): readonly LakeColumn[] {
-  const count = 1 + dice.below(COLUMNS_MAX)
-  return [
-    { name: 'k', type: 'BIGINT' },
-    ...Array.from({ length: count }, () => ({
-      name: dice.chance(1, 8) ? `"c ${freshNumber(world)}'s"` : `c${freshNumber(world)}`,
-      type: drawType(dice).name,
-    })),
-  ]
+export function createTable(turn: Author): void {
+  const table = drawTable(turn)
+  if (!table) return
+  const columns = table.columns.map((column) => ({ ...column, isRequired: uses(turn, 'not-null') }))
+  emit(
+    turn,
+    `CREATE TABLE ${qualify(table)} (${columns.map((column) => defineColumn(column, turn)).join(', ')})`,
+  )
+  replaceTable(turn, undefined, { ...table, columns })
 }
 
-function definition({ name, type }: LakeColumn, dice: Dice): string {
-  if (name === 'k') return `k BIGINT${dice.chance(1, 3) ? ' NOT NULL' : ''}`
-  const hasDefault = type === 'INTEGER' || type === 'VARCHAR'
-  return hasDefault && dice.chance(1, 3) ? `${name} ${type} DEFAULT '7'` : `${name} ${type}`
+function drawTable(turn: Author): LakeTable | undefined {
+  const { state, dice } = turn
+  const name = findFreeName(TABLE_NAMES, listTables(turn))
+  const columns: LakeColumn[] = []
+  for (let left = dice.pick([0, 1, 1, 2, 3]); left > 0; left -= 1)
+    columns.push({ name: drawColumnName(columns, turn), type: drawType(turn) })
+  columns.splice(dice.pick([0, 0, 1]), 0, { name: 'k', type: { kind: 'small', name: 'INTEGER' } })
+  return name
+    ? { id: freshNumber(state), schema: dice.pick(state.schemas), name, columns }
+    : undefined
 }
 
-export function dropTable(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle'])
-  const table = someTable(world, dice)
-  if (!session || !table || !allIdle(world) || world.tables.length < 2) return
-  if (world.views.some(({ of }) => of === table)) return
-  reach(world, 'drop-table')
-  surelyChange(world, session, `DROP TABLE ${inLake(table.name)}`)
-  world.tables.splice(world.tables.indexOf(table), 1)
+export function drawType(turn: Author): LakeType {
+  if (uses(turn, 'nested-types')) return drawNestedType(turn.dice)
+  return uses(turn, 'boundary-values') ? drawBoundaryType(turn.dice) : drawSmallType(turn.dice)
 }
 
-export function createSchema(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle'])
-  if (!session || !allIdle(world) || world.schemas.length > 2) return
-  reach(world, 'create-schema')
-  const name = `s${freshNumber(world)}`
-  surelyChange(world, session, `CREATE SCHEMA ${inLake(name)}`)
-  world.schemas.push(name)
+export function drawColumnName(taken: readonly LakeColumn[], turn: Author): string {
+  if (uses(turn, 'quoted-names')) return `"c ${freshNumber(turn.state)}'s"`
+  return findFreeName(COLUMN_NAMES, taken) ?? `d${freshNumber(turn.state)}`
 }
 
-export function createView(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle'])
-  const table = someTable(world, dice)
-  if (!session || !table || !allIdle(world)) return
-  reach(world, 'create-view')
-  const name = `main.v${freshNumber(world)}`
-  const sql = `CREATE VIEW ${inLake(name)} AS SELECT k, count(*) AS row_count FROM ${inLake(table.name)} GROUP BY k`
-  surelyChange(world, session, sql)
-  world.views.push({ name, of: table })
+export function defineColumn({ name, type, isRequired }: LakeColumn, turn: Author): string {
+  const value = uses(turn, 'defaults') && drawDefault(type, turn.dice)
+  return `${name} ${printType(type)}${value ? ` DEFAULT ${value}` : ''}${isRequired ? ' NOT NULL' : ''}`
 }
 
-export function createMacro(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle'])
-  if (!session || !allIdle(world)) return
-  reach(world, 'create-macro')
-  const name = inLake(`main.m${freshNumber(world)}`)
-  surelyChange(world, session, `CREATE MACRO ${name}(x, y := ${dice.below(9)}) AS x + y`)
-  say(world, session, `SELECT ${name}(1) AS one, ${name}(1, y := 2) AS two`)
-}
-
-export function comment(world: LakeClientPlanState, dice: Dice): void {
-  const session = someSession(world, dice, ['idle'])
-  const table = someTable(world, dice)
-  if (!session || !table || !allIdle(world)) return
-  reach(world, 'comment')
-  const text = dice.chance(1, 4) ? 'NULL' : `'it''s "comment" ${freshNumber(world)}, ü'`
-  const column = dice.pick(table.columns).name
-  const place = inLake(table.name)
-  const what = dice.chance(1, 2) ? `TABLE ${place}` : `COLUMN ${place}.${column}`
-  change(world, session, `COMMENT ON ${what} IS ${text}`)
-}
-
-export function addColumn(world: LakeClientPlanState, table: LakeTable, dice: Dice): string {
-  reach(world, 'add-column')
-  const type = drawType(dice)
-  const name = `c${freshNumber(world)}`
-  table.columns = [...table.columns, { name, type: type.name }]
-  const isPlain = /^(?:INTEGER|BIGINT|VARCHAR|DATE|DOUBLE)$/.test(type.name)
-  const value = isPlain && dice.chance(1, 2) ? drawPresentLiteral(type.name, dice) : undefined
-  return `ADD COLUMN ${name} ${type.name}${value === undefined ? '' : ` DEFAULT ${value}`}`
+export function findFreeName(
+  names: readonly string[],
+  taken: readonly { readonly name: string }[],
+): string | undefined {
+  return names.find((name) => taken.every((other) => other.name !== name))
 }

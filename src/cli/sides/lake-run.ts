@@ -3,7 +3,7 @@ import { configFromEnvironment } from '../../config/find-config.js'
 import { earlierRun, flagOr, type SideSpecs, type TargetFlags } from '../../config/settings.js'
 import { lakeCatalogText, type TargetSpec } from '../../config/target-spec.js'
 import type { Workload } from '../../model/workload.js'
-import { LakeUnavailable } from '../../targets/ducklake/open-lake.js'
+import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
 import type { TargetIncident } from './opened-side.js'
 import { openSides, type SidesCallbacks } from './sides.js'
 

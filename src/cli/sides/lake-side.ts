@@ -1,10 +1,15 @@
+import { dirname, join } from 'node:path'
 import type { LakeSpec, TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
 import type { DuckLakeTarget } from '../../targets/ducklake/ducklake-target.js'
 import type { LakeCatalog } from '../../targets/ducklake/lake-catalog.js'
+import {
+  findLakeExtensions,
+  installLakeExtensions,
+} from '../../targets/ducklake/lake-extensions.js'
 import { openLakeTarget } from '../../targets/ducklake/open-lake.js'
 import { ducklake } from '../../targets/profile/ducklake.js'
-import { tellReplaced } from './duckdb-side.js'
+import { libraryFor, tellReplaced, versionsFolder } from './duckdb-side.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 /** Opens the real DuckLake client over its catalog. Throws LakeUnavailable. */
@@ -13,12 +18,15 @@ export async function openLakeSide(
   around: SideEnvironment,
   openCatalog: (spec: TargetSpec) => Promise<OpenedSide>,
 ): Promise<OpenedSide> {
+  const extensionDirectory = around.extensionDirectory ?? (await installExtensions(around))
+  const version = findLakeExtensions(extensionDirectory).missingRelease
+  const library = await libraryFor({ kind: 'duckdb', name: spec.name, threads: 1, version }, around)
   const opened = spec.catalog && (await openCatalog(spec.catalog))
   const open = async (name: string, catalog: LakeCatalog): Promise<DuckLakeTarget> => {
-    const { directory, extensionDirectory, secrets } = around
+    const { directory, secrets } = around
     const onReplaced = (death: string) => tellReplaced(name, death, around.onIncident)
     const common = { name, label: spec.name, directory, onReplaced }
-    const options = { ...common, extensionDirectory, secrets }
+    const options = { ...common, extensionDirectory, library, secrets }
     const target = await openLakeTarget(options, catalog)
     around.onOpened(() => target.close())
     return target
@@ -31,6 +39,21 @@ export async function openLakeSide(
       return { target: await open(name, catalogIn(opened && { ...opened, ...again })) }
     },
   }
+}
+
+/** Installs into goldeneye's cache, so that the user's own DuckDB extensions stay as they are. */
+async function installExtensions({ role, onIncident, untimed }: SideEnvironment): Promise<string> {
+  const folder = join(dirname(versionsFolder()), 'extensions')
+  const detail = `installing the DuckLake extensions into ${folder}`
+  await untimed(() =>
+    installLakeExtensions({
+      folder,
+      repository: process.env.GOLDENEYE_EXTENSION_REPOSITORY,
+      httpProxy: process.env.http_proxy ?? process.env.HTTP_PROXY,
+      onInstall: () => onIncident({ kind: 'other', target: role, detail }),
+    }),
+  )
+  return folder
 }
 
 function catalogIn(opened: OpenedSide | undefined): LakeCatalog {

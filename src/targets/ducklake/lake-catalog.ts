@@ -27,7 +27,7 @@ export function secretsOf(catalog: LakeCatalog): readonly string[] {
     ...(catalog.kind === 'file'
       ? ["METADATA_PATH '${dir:lake}/catalog.ducklake'"]
       : [
-          "METADATA_PATH ''",
+          `METADATA_PATH ${quoteString(printConnectionOptions(catalog.endpoints))}`,
           `METADATA_PARAMETERS MAP {'TYPE': 'postgres', 'SECRET': '${ENDPOINT_SECRET}'}`,
         ]),
   ]
@@ -41,11 +41,19 @@ export function secretsDropped({ kind }: LakeCatalog): readonly string[] {
   return names.map((name) => `DROP SECRET IF EXISTS ${name}`)
 }
 
+/** Older clients reject these options in a secret. Every client accepts them as a libpq connection string. */
+function printConnectionOptions(endpoints: readonly ConnectionSettings[]): string {
+  const { host, port, dbname, user, ...options } = libpqWords(endpoints)
+  return Object.entries(options)
+    .flatMap(([name, value]) => (value ? [`${name}=${value.replaceAll(/[\\'\s]/g, '\\$&')}`] : []))
+    .join(' ')
+}
+
 /** The extension passes these options on to libpq. */
 function endpointSecret(endpoints: readonly ConnectionSettings[]): string {
   const [first] = endpoints as readonly [ConnectionSettings]
-  const { host, port, dbname, user, ...more } = libpqWords(endpoints)
-  const options = { host, port, dbname, user, password: first.password, ...more }
+  const { host, port, dbname, user } = libpqWords(endpoints)
+  const options = { host, port, dbname, user, password: first.password }
   const said = Object.entries(options).flatMap(([name, value]) =>
     value === undefined ? [] : [`${name.toUpperCase()} ${quoteString(value)}`],
   )

@@ -55,6 +55,8 @@ export interface DifferenceKey {
   readonly format?: ValueFormat
   /** The class of the expected value, if it is not ordinary. */
   readonly edge?: string
+  /** The operations that preceded the mismatch, if its oracle lists them. */
+  readonly operations?: readonly string[]
 }
 
 export function differenceKeyOf(
@@ -89,6 +91,7 @@ export function differenceKeyOf(
     ...(limit !== undefined && { limit }),
     ...(fault !== undefined && { fault }),
     ...(format !== undefined && { format }),
+    ...(mismatch.facts?.operations && { operations: mismatch.facts.operations }),
     ...findEdge(mismatch, evidence, types),
     missing: missingIn(mismatch, evidence),
     ...(mismatch.stepIndex === undefined

@@ -48,7 +48,7 @@ export function signatureLines(facts: FindingFacts): readonly string[] {
   const { mismatch, showing, evidence, part } = facts
   if (mismatch.mismatch === 'server-report') return [showing.how]
   const deliveries = deliveriesOf(evidence.plan, mismatch.stepIndex)
-  const context = contextOf(evidence, mismatch.stepIndex, part)
+  const context = mismatch.facts?.operations ?? contextOf(evidence, mismatch.stepIndex, part)
   const around = [typesText(facts), limitText(showing), ...deliveries, ...context]
   return [
     `${mismatch.mismatch}: ${showing.how}`,

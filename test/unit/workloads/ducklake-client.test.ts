@@ -6,7 +6,7 @@ import { splitStatements } from '../../../src/sql/split.js'
 import { ducklakeClient } from '../../../workloads/ducklake-client/ducklake-client.js'
 
 const STEPS_MAX = 80
-const PLAN_COUNT = 150
+const PLAN_COUNT = 400
 const everything = { supports: () => true, maxSteps: STEPS_MAX }
 const planAt = (index: number) =>
   planOf(ducklakeClient, everything, caseSeed(7n, 'ducklake-client', index))

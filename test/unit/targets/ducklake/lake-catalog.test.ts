@@ -27,16 +27,18 @@ test('a lake whose catalog is in a file has one secret, and everything of it is 
 test('a password is in the secret of the endpoint alone, quoted, and libpq’s words are used', () => {
   const [first, second] = secretsOf(endpoint(ENDPOINT))
   expect(first).toMatchInlineSnapshot(
-    `"CREATE SECRET \${db:endpoint} (TYPE postgres, HOST 'h1', PORT '5432', DBNAME 'd', USER 'u', PASSWORD 'it''s secret', SSLMODE 'require')"`,
+    `"CREATE SECRET \${db:endpoint} (TYPE postgres, HOST 'h1', PORT '5432', DBNAME 'd', USER 'u', PASSWORD 'it''s secret')"`,
   )
+  // Clients before 1.5.3 reject sslmode in a secret.
+  expect(second).toContain("METADATA_PATH 'sslmode=require'")
   expect(second).not.toContain("secret'")
   expect(second).toContain("'SECRET': '${db:endpoint}'")
 })
 
 test('of several hosts the client takes the one that takes writes', () => {
-  const [first] = secretsOf(endpoint(ENDPOINT, { ...ENDPOINT, host: 'h2', port: 5433 }))
+  const [first, second] = secretsOf(endpoint(ENDPOINT, { ...ENDPOINT, host: 'h2', port: 5433 }))
   expect(first).toContain("HOST 'h1,h2', PORT '5432,5433'")
-  expect(first).toContain("TARGET_SESSION_ATTRS 'read-write'")
+  expect(second).toContain('target_session_attrs=read-write')
 })
 
 test('what is made is dropped, and nothing else', () => {

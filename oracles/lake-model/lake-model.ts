@@ -1,0 +1,147 @@
+import {
+  agree,
+  compareOutcomes,
+  type Determined,
+  defineOracle,
+  determinedBy,
+  distinctIgnored,
+  type Evidence,
+  type History,
+  type Mismatch,
+  type Outcome,
+  type Prediction,
+  type Profile,
+  statementAt,
+  type Verdict,
+} from '../../src/building-blocks.js'
+import { differential } from '../differential/differential.js'
+import { classifyError, classifyStatement, listOperations } from './describe.js'
+import type { LakeSql } from './lake-sql.js'
+import { listSnapshotChecks, ORACLE, parseStep, predict } from './predict.js'
+
+export const lakeModel = defineOracle({
+  name: ORACLE,
+  summary:
+    'Reads, time travel and the change feed of a DuckLake match plain DuckDB tables that received the same writes.',
+  judgesSubjectAlone: true,
+  reportsUpstream: true,
+  mayMissCanary: true,
+  checks: listSnapshotChecks,
+  predict,
+  appliesTo: ({ subject }) => listPredictions(subject).length > 0,
+  judge,
+})
+
+function listPredictions({ predictions }: History): readonly Prediction[] {
+  return predictions?.get(ORACLE) ?? []
+}
+
+/** Reports only the first mismatch, because later ones may follow from it. */
+function judge(evidence: Evidence, profile: Profile): Verdict {
+  const predictions = listPredictions(evidence.subject)
+  const skipped = predictions.filter((one) => one.kind === 'unpredicted')
+  const ignored = distinctIgnored(
+    skipped.map(({ because }) => ({ what: 'a statement on a lake', because })),
+  )
+  for (const prediction of predictions) {
+    const mismatch = compareStep(prediction, evidence, profile)
+    if (!mismatch) continue
+    if (!differsFromReference(evidence, prediction.stepIndex, profile))
+      return { ...mismatch, ignored }
+    const because =
+      'the subject differs from both the model and the reference; see the oracle differential'
+    return { kind: 'inconclusive', because, stepIndex: prediction.stepIndex, ignored }
+  }
+  if (skipped.length * 2 <= predictions.length) return agree(ignored)
+  const because = `the model skipped most statements: ${skipped.at(-1)?.because}`
+  return { kind: 'inconclusive', because, ignored }
+}
+
+function differsFromReference(evidence: Evidence, stepIndex: number, profile: Profile): boolean {
+  if (evidence.reference.target.profile !== 'ducklake') return false
+  const verdict = differential.judge(evidence, profile)
+  return verdict.kind === 'mismatch' && (verdict.stepIndex ?? Infinity) <= stepIndex
+}
+
+const SYMPTOMS: Readonly<Record<string, string>> = {
+  'unexpected-error': 'fails',
+  'missing-error': 'succeeds but must fail',
+  'wrong-affected-rows': 'changes the wrong number of rows',
+  'wrong-column-count': 'returns the wrong columns',
+  'wrong-column-name': 'returns the wrong columns',
+  'wrong-column-type': 'returns the wrong columns',
+}
+
+function compareStep(
+  prediction: Prediction,
+  { plan, subject }: Evidence,
+  profile: Profile,
+): Mismatch | undefined {
+  const { stepIndex } = prediction
+  const sent = statementAt(plan, stepIndex)
+  if (prediction.kind !== 'predicted' || !sent) return undefined
+  for (const [at, sql] of parseStep(sent).entries()) {
+    const [expected, actual] = [prediction.outcomes[at], subject.records[stepIndex]?.outcomes[at]]
+    if (!expected || !actual) continue
+    // The oracle internal-errors reports those.
+    if (actual.kind === 'error' && (expected.kind === 'error' || actual.errorClass === 'internal'))
+      continue
+    const comparison = chooseComparison(sql, expected)
+    const verdict = compareOutcomes(withoutGeneratedNames(expected, actual), actual, {
+      comparison,
+      profile,
+    })
+    if (verdict.kind !== 'different') continue
+    const { difference } = verdict
+    const variant = `${classifyStatement(sql)} ${SYMPTOMS[difference.code ?? ''] ?? 'returns the wrong rows'}`
+    const detail = classifyError(actual) ?? classifyError(expected)
+    return {
+      ...difference,
+      kind: 'mismatch',
+      mismatch: 'invariant',
+      code: 'lake-model',
+      facts: { variant, detail, operations: listOperations(plan, stepIndex) },
+      stepIndex,
+      summary: `DuckLake ${variant}: ${detail ?? difference.summary.replace('the reference', 'the model')}`,
+      ignored: [],
+    }
+  }
+  return undefined
+}
+
+/** The lake chooses its own row ids, so they are not compared, and neither is anything computed from them. */
+function chooseComparison(sql: LakeSql, expected: Outcome): Determined {
+  // The model has resolved the variables.
+  const determined = determinedBy(
+    { sql: sql.text.replaceAll(/\bgetvariable\b/gi, 'lower') },
+    expected,
+  )
+  if (expected.kind !== 'rows') return determined
+  const index = expected.columns.findIndex(({ name }) => name.toLowerCase() === 'rowid')
+  if (index < 0 && !sql.has('ROWID')) return determined
+  const because = 'the lake chooses row ids'
+  const orderAt = sql.find('ORDER BY')
+  const uses = [...sql.tokens.keys()].filter(
+    (at) => sql.word(at) === 'ROWID' && (orderAt < 0 || at < orderAt),
+  )
+  const isOnlyListed = uses.every(
+    (at) => /^(?:SELECT|,)$/.test(sql.word(at - 1)) && /^(?:FROM|,)$/.test(sql.word(at + 1)),
+  )
+  const isWhole = /^(?:ordered|ties|bag)$/.test(determined.rows) && !sql.has('LIMIT')
+  if (!isOnlyListed || !isWhole || uses.length > (index < 0 ? 0 : 1))
+    return { rows: 'none', because }
+  const rules = index < 0 ? [] : [{ index, rule: 'presence' as const }]
+  return { rows: 'bag', because, columns: [...(determined.columns ?? []), ...rules] }
+}
+
+/** DuckDB names an expression after its text, which differs on the mirror. */
+function withoutGeneratedNames(expected: Outcome, actual: Outcome): Outcome {
+  if (expected.kind !== 'rows' || actual.kind !== 'rows') return expected
+  const columns = expected.columns.map((column, at) => {
+    const { name } = actual.columns[at] ?? column
+    return name.includes('(') || name.toLowerCase() === column.name.toLowerCase()
+      ? { ...column, name }
+      : column
+  })
+  return { ...expected, columns }
+}

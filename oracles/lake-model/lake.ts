@@ -1,0 +1,232 @@
+import {
+  type Failure,
+  isSuccess,
+  type Outcome,
+  statementKind,
+  volatileCall,
+} from '../../src/building-blocks.js'
+import { mergeCommit } from './commit.js'
+import {
+  type Attachment,
+  DESTRUCTIVE,
+  findMaintenance,
+  type LakeSql,
+  readAttachment,
+} from './lake-sql.js'
+import { type Mirror, Rejected, type Tables, Unmodelled } from './mirror.js'
+import { Snapshots } from './snapshots.js'
+import { type LakeView, translate } from './translate.js'
+import { applyWrite, findTarget } from './writes.js'
+
+/** A transaction takes its snapshot when it first uses the lake, not at BEGIN. */
+interface Transaction {
+  readonly base: Tables
+  readonly snapshotId: number
+  tables: Tables
+  /** False until a statement has certainly taken the snapshot. A failed statement or a CALL may not have. */
+  isCertain: boolean
+}
+
+interface Session {
+  status: 'idle' | 'open' | 'failed'
+  transaction?: Transaction
+  schema?: string
+  readonly variables: Map<string, string>
+}
+
+const SUCCESS: Outcome = { kind: 'done', affected: undefined }
+const DML = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE)$/
+const KEEPS_TABLES =
+  /^(?:CALL|COMMENT|DESCRIBE|SHOW|SUMMARIZE|CREATE SCHEMA|\w+ (?:VIEW|MACRO|FUNCTION))$/
+/** With these words, the rows that a write changes can depend on how the lake stores them. */
+const STORAGE_DEPENDENT = [
+  'LIMIT',
+  'OFFSET',
+  'SAMPLE',
+  'TABLESAMPLE',
+  'ROWID',
+  'OVER',
+  'DISTINCT ON',
+]
+
+/** The sessions, transactions and snapshots of one lake. The real lake decides which DDL it supports and which commits conflict. */
+export class Lake {
+  readonly snapshots = new Snapshots()
+  /** Set once the model no longer knows the tables. */
+  lostBecause: string | undefined
+  private readonly sessions = new Map<string, Session>()
+  private readonly views = new Set<string>()
+  private access: { readonly isReadOnly: boolean; readonly snapshotId?: number } | undefined
+
+  constructor(
+    private readonly mirror: Mirror,
+    private readonly attachment: Attachment,
+  ) {}
+
+  get isAttached(): boolean {
+    return this.access !== undefined
+  }
+
+  session(name: string): Session {
+    const session = this.sessions.get(name) ?? { status: 'idle', variables: new Map() }
+    this.sessions.set(name, session)
+    return session
+  }
+
+  closeSession(name: string): void {
+    this.sessions.delete(name)
+  }
+
+  /** Applies a statement and returns its expected outcome, or undefined if any outcome is acceptable. Throws Unmodelled. */
+  async apply(sql: LakeSql, session: Session, actual: Outcome): Promise<Outcome | undefined> {
+    try {
+      return await this.dispatch(sql, session, actual)
+    } catch (error) {
+      if (isSuccess(actual) && !isQuery(sql)) this.lostBecause = (error as Error).message
+      if (error instanceof Rejected) return error.failure
+      throw error
+    }
+  }
+
+  private async dispatch(sql: LakeSql, session: Session, actual: Outcome) {
+    const kind = statementKind(sql.text)
+    if (actual.kind === 'error' && /^(?:not-sent|parser)$/.test(actual.errorClass)) return undefined
+    if (kind === 'COMMIT' || kind === 'ROLLBACK') return this.finish(session, kind, actual)
+    if (session.status === 'failed') return undefined
+    if (/^(?:BEGIN|ATTACH|DETACH|USE|SET|RESET)$/.test(kind)) {
+      if (isSuccess(actual)) await this.configure(sql, session)
+      return undefined
+    }
+    if (!this.isUsedBy(sql, session)) return undefined
+    const view = this.openView(session, isSuccess(actual) && kind !== 'CALL')
+    const maintenance = findMaintenance(sql)
+    if (maintenance) return this.maintain(maintenance, actual)
+    if (sql.listCalls().includes('add_data_files')) this.abandon('the case adds data files')
+    if (kind.endsWith(' VIEW'))
+      this.views
+        .add(sql.readPath(findTarget(sql)).parts.at(-1) ?? '')
+        .add(sql.name(sql.tokens.length - 1))
+    if (KEEPS_TABLES.test(kind)) return undefined
+    if (actual.kind === 'error' && this.mayReject(kind, actual)) return undefined
+    if (kind === 'SELECT') return this.read(sql, view)
+    if (volatileCall(sql.text) || STORAGE_DEPENDENT.some((word) => sql.has(word)))
+      throw new Unmodelled('a write is not deterministic')
+    const { tables, outcome } = await applyWrite(sql, view)
+    if (!isSuccess(actual)) return outcome
+    if (session.transaction) session.transaction.tables = tables
+    else this.snapshots.head = tables
+    return outcome
+  }
+
+  private async read(sql: LakeSql, view: LakeView): Promise<Outcome | undefined> {
+    if (sql.listCalls().some((name) => /^(?:duckdb|pragma)_/.test(name))) return undefined
+    const query = await translate(sql, view)
+    return query === sql.slice(0) ? undefined : this.mirror.run(query)
+  }
+
+  private mayReject(kind: string, { errorClass, message }: Failure): boolean {
+    if (/^(?:not-implemented|interrupt|out-of-memory)$/.test(errorClass)) return true
+    if (/not (?:yet |currently )?supported|unsupported/i.test(message)) return true
+    return kind !== 'SELECT' && (!DML.test(kind) || this.access?.isReadOnly === true)
+  }
+
+  private maintain(operation: string, actual: Outcome): Outcome | undefined {
+    if (DESTRUCTIVE.includes(operation) && this.hasTransactions())
+      this.abandon('snapshots or files were removed during a transaction')
+    // Invalid arguments are the case's fault. This prefix marks a failure of the client's own catalog queries.
+    const isBroken = actual.kind === 'error' && /\bFailed to /.test(actual.message)
+    return isBroken && !this.access?.isReadOnly ? SUCCESS : undefined
+  }
+
+  private async finish(session: Session, kind: string, actual: Outcome) {
+    const { transaction, status } = session
+    session.transaction = undefined
+    session.status = 'idle'
+    if (!transaction || kind === 'ROLLBACK' || status === 'failed') return undefined
+    const isConcurrent = transaction.snapshotId !== this.snapshots.newestId
+    if (!isSuccess(actual)) return isConcurrent ? undefined : SUCCESS
+    const states = { base: transaction.base, own: transaction.tables, head: this.snapshots.head }
+    this.snapshots.head = await mergeCommit(this.mirror, states)
+    return undefined
+  }
+
+  private async configure(sql: LakeSql, session: Session): Promise<void> {
+    const { alias, path } = this.attachment
+    const kind = statementKind(sql.text)
+    const attached = readAttachment(sql)
+    if (kind === 'BEGIN') {
+      if (sql.has('READ ONLY')) this.abandon('read-only transactions are not modelled')
+      session.status = 'open'
+    } else if (kind === 'USE') {
+      const [database, schema = 'main'] = sql.readPath(1).parts
+      if (session.schema && database !== alias) this.abandon('the default schema is not known')
+      session.schema = database === alias ? schema : undefined
+    } else if (sql.word(1) === 'VARIABLE') await this.setVariable(sql, session)
+    else if (attached?.alias === alias || attached?.path === path) this.attach(sql, attached)
+    else if (kind === 'DETACH' && sql.name(sql.tokens.length - 1) === alias) {
+      if (this.hasTransactions()) this.abandon('the lake was detached during a transaction')
+      this.access = undefined
+    } else if (/^(?:RE)?SET$/.test(kind) && !/\b(?:pg_|ducklake_|threads\b)/i.test(sql.text))
+      this.abandon('a setting may change results')
+  }
+
+  private attach(sql: LakeSql, { alias, path }: Attachment): void {
+    const at = sql.find('SNAPSHOT_VERSION')
+    const snapshotId = at < 0 ? undefined : Number(sql.name(at + 1))
+    const isSame = alias === this.attachment.alias && path === this.attachment.path
+    const isInTransaction = [...this.sessions.values()].some(({ status }) => status !== 'idle')
+    if (!isSame || this.access || isInTransaction || sql.has('SNAPSHOT_TIME'))
+      this.abandon('this form of ATTACH is not modelled')
+    this.access = { snapshotId, isReadOnly: at >= 0 || sql.has('READ_ONLY') }
+  }
+
+  private async setVariable(sql: LakeSql, session: Session): Promise<void> {
+    try {
+      if (sql.word(0) === 'RESET' || volatileCall(sql.text)) throw new Unmodelled()
+      const view = this.isUsedBy(sql, session) && this.openView(session, true)
+      const value = view ? await translate(sql, view, 4) : sql.slice(4)
+      session.variables.set(sql.name(2), `(${value})`)
+    } catch (error) {
+      if (!(error instanceof Unmodelled || error instanceof Rejected)) throw error
+      session.variables.delete(sql.name(2))
+    }
+  }
+
+  private isUsedBy(sql: LakeSql, session: Session): boolean {
+    if (!this.access) return false
+    const { alias } = this.attachment
+    const names = sql.tokens.map((_, at) => sql.name(at))
+    if (names.includes(`__ducklake_metadata_${alias}`) && !isQuery(sql))
+      this.abandon("the case changes the catalog's own tables")
+    return session.schema !== undefined || names.includes(alias)
+  }
+
+  private openView(session: Session, isCertain: boolean): LakeView {
+    const { mirror, snapshots, views } = this
+    const pinnedId = this.access?.snapshotId
+    const tables = pinnedId === undefined ? snapshots.head : snapshots.read(pinnedId)
+    const newest = { tables, snapshotId: pinnedId ?? snapshots.newestId }
+    if (session.status === 'open') {
+      session.transaction ??= { ...newest, base: tables, isCertain }
+      if (!session.transaction.isCertain && session.transaction.snapshotId !== newest.snapshotId)
+        this.abandon('the snapshot of a transaction is not known')
+      session.transaction.isCertain ||= isCertain
+    }
+    const { schema, variables, transaction = newest } = session
+    const { alias } = this.attachment
+    return { mirror, snapshots, views, alias, schema, variables, ...transaction }
+  }
+
+  private hasTransactions(): boolean {
+    return [...this.sessions.values()].some(({ transaction }) => transaction)
+  }
+
+  private abandon(because: string): never {
+    this.lostBecause = because
+    throw new Unmodelled(because)
+  }
+}
+
+export function isQuery(sql: LakeSql): boolean {
+  return statementKind(sql.text) === 'SELECT' && findMaintenance(sql) === undefined
+}

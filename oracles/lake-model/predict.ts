@@ -1,0 +1,105 @@
+import {
+  type Check,
+  type History,
+  isSuccess,
+  type Outcome,
+  type Plan,
+  type Prediction,
+  quoteString,
+  type Statement,
+  type StepRecord,
+  splitStatements,
+  statement,
+  statementAt,
+  statementsOf,
+  withMirrorDatabase,
+} from '../../src/building-blocks.js'
+import { isQuery, Lake } from './lake.js'
+import { type Attachment, LakeSql, readAttachment } from './lake-sql.js'
+import { Mirror, Unmodelled } from './mirror.js'
+
+export const ORACLE = 'lake-model'
+
+export function parseStep({ sql }: Statement): readonly LakeSql[] {
+  return splitStatements(sql).map(({ text }) => new LakeSql(text))
+}
+
+/** The model follows the first lake that a plan attaches. */
+function findLake(plan: Plan): Attachment | undefined {
+  const candidates = statementsOf(plan).filter(({ sql }) => /ducklake:/i.test(sql))
+  return candidates.flatMap(parseStep).map(readAttachment).find(Boolean)
+}
+
+function mayCommit(sent: Statement): boolean {
+  return parseStep(sent).some((sql) => !isQuery(sql) && !/^(?:SET|USE|DETACH)$/.test(sql.word(0)))
+}
+
+/** Lists the lake's snapshot ids after each step that may commit. */
+export function listSnapshotChecks(plan: Plan): readonly Check[] {
+  const lake = plan.clients ? undefined : findLake(plan)
+  if (!lake) return []
+  const query = statement(`SELECT snapshot_id FROM ducklake_snapshots(${quoteString(lake.alias)})`)
+  const check = { oracle: ORACLE, label: 'snapshots', about: lake.alias, statement: query }
+  return plan.steps.flatMap((step, after) =>
+    step.kind === 'statement' && mayCommit(step.statement)
+      ? [{ ...check, after, session: step.session }]
+      : [],
+  )
+}
+
+/** Replays a history on mirror tables and returns the expected outcomes. */
+export async function predict(plan: Plan, history: History): Promise<readonly Prediction[]> {
+  const attachment = findLake(plan)
+  if (!attachment || history.target.profile !== 'ducklake') return []
+  const checks = history.checks?.filter(({ check }) => check.oracle === ORACLE) ?? []
+  const listed = new Map(checks.map(({ check, outcome }) => [check.after, outcome]))
+  return withMirrorDatabase(async (run) => {
+    const lake = new Lake(await Mirror.open(run), attachment)
+    const predictions: Prediction[] = []
+    for (const record of history.records) {
+      const sent = statementAt(plan, record.stepIndex)
+      if (sent) predictions.push(...(await predictStep(lake, sent, record)))
+      else if (plan.steps[record.stepIndex]?.kind === 'close') lake.closeSession(record.session)
+      observeSnapshots(lake, listed.get(record.stepIndex))
+    }
+    return predictions
+  })
+}
+
+function observeSnapshots(lake: Lake, listed: Outcome | undefined): void {
+  if (!listed || !lake.isAttached) return
+  if (listed.kind === 'rows') lake.snapshots.observe(listed.rows.map(([id]) => Number(id)))
+  else lake.lostBecause ??= 'the lake does not list its snapshots'
+}
+
+async function predictStep(lake: Lake, sent: Statement, record: StepRecord): Promise<Prediction[]> {
+  const step = { stepIndex: record.stepIndex, isWrite: mayCommit(sent) }
+  const session = lake.session(record.session)
+  const statements = parseStep(sent)
+  if (record.outcomes.some((one) => !isSuccess(one) && one.kind !== 'error'))
+    lake.lostBecause ??= 'a statement got no response'
+  const { describeOnly, abandon, cancelAfterMs } = sent.wire ?? {}
+  const isPartial = describeOnly || abandon || cancelAfterMs !== undefined
+  // Snapshot ids are read between steps, so they are stale for the later statements of a batch.
+  const needsSnapshot = record.status !== 'I' || /\bAT\s*\(|snapshot|table_\w+\(/i.test(sent.sql)
+  if (isPartial || (step.isWrite && statements.length > 1 && needsSnapshot))
+    lake.lostBecause ??= 'it is not known what a step has executed'
+  const outcomes = [...record.outcomes]
+  let because = lake.lostBecause
+  for (const [at, sql] of statements.entries()) {
+    const actual = outcomes[at]
+    if (!actual || lake.lostBecause) break
+    try {
+      outcomes[at] = (await lake.apply(sql, session, actual)) ?? actual
+    } catch (error) {
+      if (!(error instanceof Unmodelled)) throw error
+      because = error.message
+    }
+  }
+  if (record.status === 'E') session.status = 'failed'
+  if (record.status && (record.status === 'I') !== (session.status === 'idle'))
+    lake.lostBecause ??= 'a transaction began or ended implicitly'
+  if (because !== undefined) return [{ ...step, kind: 'unpredicted', because }]
+  const isPredicted = outcomes.some((outcome, at) => outcome !== record.outcomes[at])
+  return isPredicted ? [{ ...step, kind: 'predicted', outcomes }] : []
+}

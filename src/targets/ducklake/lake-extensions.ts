@@ -1,0 +1,128 @@
+import {
+  closeSync,
+  existsSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { UsageError } from '../../model/errors.js'
+import { quoteString } from '../../sql/identifiers.js'
+import { DuckDBChild } from '../duckdb/child-process.js'
+import { extensionFiles, loadableExtensions, ownPlatform } from '../duckdb/extension-files.js'
+import { installedDuckDBs } from '../duckdb/installed.js'
+
+/** The extensions of the DuckLake client cannot be installed, found or loaded. */
+export class LakeUnavailable extends UsageError {
+  constructor(action: 'installed' | 'loaded', reason: string) {
+    super(
+      `the ducklake extension cannot be ${action}: ${reason.split('\n')[0]}`,
+      'name the folder that holds ducklake.duckdb_extension and postgres_scanner.duckdb_extension with --extension-dir, see docs/ducklake-client.md',
+    )
+  }
+}
+
+/** The client itself, and the extension that reaches a catalog over the PostgreSQL protocol. */
+const EXTENSIONS = ['ducklake', 'postgres_scanner']
+const INSTALL_MS_MAX = 300_000
+
+export interface LakeExtensions {
+  readonly files: readonly string[]
+  /** The installed DuckDB package that loads them, unless it is the bundled one. */
+  readonly module?: string
+  /** The DuckDB release that they need, such as `1.5.0`, if no installed package has it. */
+  readonly missingRelease?: string
+}
+
+/** Finds the extensions in a folder, and the DuckDB that they were built for. Throws LakeUnavailable. */
+export function findLakeExtensions(folder: string): LakeExtensions {
+  const loadable = loadableExtensions(folder, EXTENSIONS)
+  const found = loadable.kind === 'found' ? loadable : (findNewestRelease(folder) ?? loadable)
+  if (found.kind === 'missing') throw new LakeUnavailable('loaded', found.reason)
+  const { files } = found
+  const release = readRelease(files[0] as string)
+  const installed = installedDuckDBs().find(({ version }) => version.split('-')[0] === release)
+  return installed ? { files, module: installed.module } : { files, missingRelease: release }
+}
+
+/** Searches the layouts of INSTALL and of pip. */
+function findNewestRelease(folder: string) {
+  return [folder, join(folder, 'duckdb_extension_ducklake', 'extensions')]
+    .flatMap((parent) => (existsSync(parent) ? readdirSync(parent) : []))
+    .filter((name) => /^v\d/.test(name))
+    .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))
+    .map((version) => extensionFiles(folder, EXTENSIONS, { version, platform: ownPlatform() }))
+    .find(({ kind }) => kind === 'found')
+}
+
+/** The field of an extension's footer that names its DuckDB version. */
+const VERSION_FIELD = { bytesFromEnd: 352, length: 32 }
+
+function readRelease(file: string): string | undefined {
+  const field = Buffer.alloc(VERSION_FIELD.length)
+  const descriptor = openSync(file, 'r')
+  try {
+    const position = Math.max(0, fstatSync(descriptor).size - VERSION_FIELD.bytesFromEnd)
+    readSync(descriptor, field, 0, field.length, position)
+  } finally {
+    closeSync(descriptor)
+  }
+  return /^v(\d+\.\d+\.\d+)/.exec(field.toString('latin1'))?.[1]
+}
+
+export interface InstallOptions {
+  readonly folder: string
+  /** A URL or folder that replaces DuckDB's own repository. */
+  readonly repository?: string
+  readonly httpProxy?: string
+  readonly onInstall: () => void
+}
+
+/** Runs DuckDB's INSTALL unless the folder already has the extensions. Tries each installed DuckDB. Throws LakeUnavailable. */
+export async function installLakeExtensions(options: InstallOptions): Promise<void> {
+  if (loadableExtensions(options.folder, EXTENSIONS).kind === 'found') return
+  options.onInstall()
+  const failures: string[] = []
+  for (const { module } of installedDuckDBs()) {
+    try {
+      return await runInstall(module, options)
+    } catch (error) {
+      failures.push((error as Error).message.replaceAll(/(?<=:\/\/)[^/\s]*@/g, ''))
+    }
+  }
+  throw new LakeUnavailable('installed', failures[0] ?? 'no DuckDB is installed')
+}
+
+/** Unsigned extensions are not allowed here, so DuckDB verifies each download. */
+async function runInstall(module: string | undefined, options: InstallOptions): Promise<void> {
+  const { folder, repository, httpProxy } = options
+  mkdirSync(folder, { recursive: true })
+  const creation = { extension_directory: folder, ...(httpProxy && { http_proxy: httpProxy }) }
+  const child = await DuckDBChild.start({
+    module,
+    creation,
+    global: {},
+    folders: undefined,
+    reusesPrepared: false,
+  })
+  const timer = setTimeout(() => void child.kill('the download took too long'), INSTALL_MS_MAX)
+  try {
+    const source = repository ? ` FROM ${quoteString(repository)}` : ''
+    const sql = EXTENSIONS.map((name) => `FORCE INSTALL ${name}${source}`).join('; ')
+    await child.request({ op: 'open', session: 1, schema: 'main' })
+    const { reply } = await child.request({
+      op: 'send',
+      session: 1,
+      sql,
+      params: [],
+      delivery: 'simple',
+    })
+    const last = reply.outcomes.at(-1)
+    if (last?.kind === 'error') throw new Error(last.message)
+  } finally {
+    clearTimeout(timer)
+    await child.kill()
+  }
+}
