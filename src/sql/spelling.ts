@@ -52,7 +52,7 @@ function respellToken(tokens: readonly Token[], at: number, spelling: Spelling):
   const [style, name] = spelling.split(':')
   if (identifierName(text) !== name) return text
   if (style === 'quote') return kind === 'word' ? `"${name}"` : name
-  return isDeclaration(tokens, at) ? text : name.toUpperCase()
+  return isDeclaration(tokens, at) || mayNameResult(tokens, at) ? text : name.toUpperCase()
 }
 
 /** DuckDB keeps the case in which a name is declared, so only references may change theirs. */
@@ -63,4 +63,20 @@ function isDeclaration(tokens: readonly Token[], at: number): boolean {
   const words = before.map(wordOf)
   const isDefinition = words.includes('ADD') || (words[0] === 'CREATE' && words.includes('TABLE'))
   return isDefinition && !before.some(({ text }) => text === tokens[at]?.text)
+}
+
+/** Whether a token is in a select list, a list of column aliases or a struct type, where its case shows in results. */
+function mayNameResult(tokens: readonly Token[], end: number): boolean {
+  const levels = [false]
+  for (const [at, token] of tokens.slice(0, end).entries()) {
+    const [word, previous] = [wordOf(token), wordOf(tokens[at - 1])]
+    if (token.text === '(') {
+      const isAlias =
+        !isKeyword(previous) && /^(?:as|with|recursive|\))$/i.test(tokens[at - 2]?.text ?? '')
+      levels.push(isAlias || previous === 'STRUCT' || previous === 'UNION')
+    } else if (token.text === ')') levels.pop()
+    else if (/^(?:SELECT|RETURNING|(?:UN)?PIVOT)$/.test(word)) levels.splice(-1, 1, true)
+    else if (word === 'FROM' && previous !== 'DISTINCT') levels.splice(-1, 1, false)
+  }
+  return levels.includes(true)
 }

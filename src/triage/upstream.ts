@@ -121,7 +121,11 @@ export class UpstreamFindings {
     const { sides, record } = this
     const finding =
       reduced ?? buildUnreduced(seen, { sides, from: this.getOrigin(seen), observed: NOT_TRIAGED })
-    const sentence = `upstream: standalone DuckDB ${sides.subject.facts.version} has this bug, so the subject is not at fault`
+    const { profile, version } = sides.subject.facts
+    const sentence =
+      profile === 'ducklake'
+        ? `upstream: the DuckLake client (${version}) has this bug, so the catalog server is not at fault`
+        : `upstream: standalone DuckDB ${version} has this bug, so the subject is not at fault`
     const attribution = { blame: 'upstream', sentence, votes: [] } as const
     // A crash that does not recur may have an outside cause, such as the out-of-memory killer.
     const isDoubtful = reduced?.status === 'unconfirmed'

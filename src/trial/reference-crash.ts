@@ -12,9 +12,9 @@ const WITHHELD: Outcome = {
   message: WITHHELD_REASON,
 }
 
-/** Whether a history comes from a standalone DuckDB, whose bugs are upstream of any server. */
-export function isStandalone({ target }: History): boolean {
-  return target.address === IN_PROCESS
+/** Whether a history comes from standalone DuckDB or a DuckLake client, whose bugs are upstream of any server. */
+export function isStandalone({ target }: Pick<History, 'target'>): boolean {
+  return target.address === IN_PROCESS || target.profile === 'ducklake'
 }
 
 export function isCrashOrInternalError(outcome: Outcome | undefined): boolean {

@@ -16,6 +16,7 @@ import {
   mergeFunctions,
   readEndpointSettings,
 } from '../../trial/endpoint-settings.js'
+import { isStandalone } from '../../trial/reference-crash.js'
 import type { Sides } from '../../trial/trial.js'
 import { noteLine } from '../output/lines.js'
 import { nextScope } from '../surroundings.js'
@@ -255,7 +256,7 @@ class Opener {
   addCrashScreen(sides: Sides): Sides {
     const { reference, subject, profile } = sides
     const isScreened =
-      reference.facts.address === IN_PROCESS && subject.facts.address !== IN_PROCESS
+      isStandalone({ target: reference.facts }) && subject.facts.address !== IN_PROCESS
     if (!isScreened || this.specs.sendsCrashes) return sides
     return { ...sides, subject: wrap(subject, { crashScreen: { reference, profile } }) }
   }

@@ -124,18 +124,20 @@ test('only references change their case', () => {
   expect(respell('CREATE TABLE t (k INT, UNIQUE (k))', 'upper:k')).toBe(
     'CREATE TABLE t (k INT, UNIQUE (K))',
   )
-  expect(respell(`SELECT "k" AS k, 'k'`, 'upper:k')).toBe(`SELECT K AS k, 'k'`)
+  expect(respell(`SELECT sum(k), 'k' FROM t AS v(k) WHERE "k"::STRUCT(k INT)`, 'upper:k')).toBe(
+    `SELECT sum(k), 'k' FROM t AS v(k) WHERE K::STRUCT(k INT)`,
+  )
 })
 
-test.each(['SELECT k FROM t', 'SELECT K FROM t'])(
+test.each(['SELECT k FROM t', 'SELECT k FROM T'])(
   'reduction keeps only the spelling of %s',
   async (needed) => {
-    const original = parseCase('-- @spelling upper:k leading-comment\nSELECT k FROM t;\n', 'a.sql')
+    const original = parseCase('-- @spelling upper:t leading-comment\nSELECT k FROM t;\n', 'a.sql')
     const reduced = await reduceCase(
       original,
       async ({ plan }) => ({
         fails: statementsOf(applySpellings(plan)).some(
-          ({ sql }) => sql.includes(needed) || sql.includes('SELECT K FROM t'),
+          ({ sql }) => sql.includes(needed) || sql.includes('SELECT k FROM T'),
         ),
       }),
       { maxExecutions: 100, shouldStop: () => false },
