@@ -36,10 +36,11 @@ ducklake-metadata add-column add-data-files add-field attach-existing attach-hid
 ducklake-client add-column alter-field attach attach-again attach-inlining attach-read-only
   boundary-values checkpoint cleanup comment commit commit-message conflict conflict-alter count
   create-macro create-schema create-table create-table-as create-view defaults delete delete-all
-  drop-column drop-table expire filter flush insert-few insert-large insert-many insert-select merge
-  merge-adjacent nested-types not-null nullability order-by partition quoted-names read read-as-text
-  rename-column rename-table replace-table rewrite rollback set-default set-option snapshots sort
-  table-changes time-travel time-travel-by-time transaction update upkeep-rolled-back widen-column
+  drop-column drop-table expire filter flush history-in-transaction insert-few insert-large
+  insert-many insert-select merge merge-adjacent nested-types not-null nullability order-by
+  partition quoted-names read read-as-text rename-column rename-table replace-table rewrite rollback
+  set-default set-option snapshots sort table-changes time-travel time-travel-by-time transaction
+  update upkeep-rolled-back widen-column
 attach-storm alias-collision attach attach-commit attach-file attach-file-again
   attach-file-still-held attach-if-not-exists attach-options attach-or-replace attach-read-only
   attach-rollback attach-unusual-name attach-wrong-option checkpoint commit-after-detach

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-invariants.js'
 import { differential } from '../../oracles/differential/differential.js'
+import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { state } from '../../oracles/state/state.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
@@ -19,7 +20,7 @@ import { mismatchOf, tryPlan } from '../../src/trial/trial.js'
 import { ducklakeClient } from '../../workloads/ducklake-client/ducklake-client.js'
 import { findExtensions } from './extensions.js'
 
-const ORACLES = [differential, state, catalogInvariants]
+const ORACLES = [differential, lakeModel, state, catalogInvariants]
 const SEED = 1n
 /** As in a run, so that these are the cases of `goldeneye run ducklake-client --seed 1`. */
 const STEPS_MAX = 80

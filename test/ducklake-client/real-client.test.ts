@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-invariants.js'
 import { differential } from '../../oracles/differential/differential.js'
+import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { state } from '../../oracles/state/state.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
@@ -23,7 +24,7 @@ import { findExtensions } from './extensions.js'
 const CASES = 3
 /** A busy machine may need half a minute to attach a new lake. */
 const TIMEOUT_MS = 300_000
-const ORACLES = [differential, state, catalogInvariants]
+const ORACLES = [differential, lakeModel, state, catalogInvariants]
 const extensions = findExtensions()
 const extensionDirectory = 'folder' in extensions ? extensions.folder : ''
 

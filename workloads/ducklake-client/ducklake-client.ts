@@ -62,7 +62,7 @@ function startCase(context: WorkloadContext, dice: Dice): LakeState {
   attach(state, dice)
   if (uses(author, 'read-as-text')) emit(author, 'SET GLOBAL pg_use_text_protocol = true')
   if (state.enabled.has('transaction') && dice.chance(1, 6)) beginTransaction(author)
-  for (let left = dice.pick([1, 1, 2]); left > 0; left -= 1) {
+  for (let left = dice.pick([1, 2]); left > 0; left -= 1) {
     createTable(author)
     if (dice.chance(1, 2)) runEnabled(LAYOUTS, takeTurn(author))
     runEnabled(INSERTS, takeTurn(author))

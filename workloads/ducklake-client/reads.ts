@@ -7,9 +7,13 @@ export const READS: Actions = {
   read: (turn) => emit(turn, drawQuery(turn, qualify(turn.table))),
   'time-travel': (turn) => {
     const { bookmarks } = turn.state
-    if (bookmarks.length > 0) readBookmark(turn, turn.dice.pick(bookmarks))
+    if (bookmarks.length > 0 && mayReadHistory(turn)) readBookmark(turn, turn.dice.pick(bookmarks))
   },
   'table-changes': readChanges,
+}
+
+function mayReadHistory(turn: Turn): boolean {
+  return !turn.state.transactions.has('a') || uses(turn, 'history-in-transaction')
 }
 
 /** Remembers the newest snapshot in session `a`. */
@@ -35,7 +39,7 @@ export function readBookmark(turn: Turn, { variable, unit, tables }: Bookmark): 
 function readChanges(turn: Turn): void {
   const { state, dice } = turn
   const bookmarks = state.bookmarks.filter(({ unit }) => unit === 'VERSION')
-  if (bookmarks.length === 0) return
+  if (bookmarks.length === 0 || !mayReadHistory(turn)) return
   const lastAt = Math.max(dice.below(bookmarks.length), dice.below(bookmarks.length))
   const [first, last] = [bookmarks[dice.below(lastAt + 1)], bookmarks[lastAt]] as [
     Bookmark,

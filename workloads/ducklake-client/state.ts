@@ -29,6 +29,7 @@ export interface LakeState extends PlanState {
     string,
     { readonly base: readonly LakeTable[]; tables: readonly LakeTable[] }
   >
+  lastChange?: string
   readonly schemas: string[]
   /** They belong to session `a`. */
   bookmarks: readonly Bookmark[]

@@ -52,6 +52,7 @@ const OPTIONS: Readonly<Record<string, number>> = {
   'time-travel': 50,
   'time-travel-by-time': 20,
   'table-changes': 35,
+  'history-in-transaction': 40,
   snapshots: 40,
 }
 
@@ -60,7 +61,7 @@ export function drawFeatures(dice: Dice): ReadonlySet<string> {
   const families = FAMILIES.filter(({ percent }) => dice.chance(percent, 100))
   const actions = families.flatMap((family) => {
     const names = Object.keys(family.actions)
-    return [dice.pick(names), ...names.filter(() => dice.chance(1, 2))]
+    return [dice.pick(names), ...names.filter(() => dice.chance(3, 5))]
   })
   const options = Object.entries(OPTIONS).filter(([, percent]) => dice.chance(percent, 100))
   return new Set([...actions, ...options.map(([name]) => name)])
@@ -77,5 +78,8 @@ export function drawChange(state: LakeState, dice: Dice): string {
     const canRun = state.transactions.size === 0 || state.enabled.has(inTransaction)
     return canRun && names.length > 0 ? Array.from({ length: weight }, () => names) : []
   })
-  return dice.pick(dice.pick(weighted))
+  // Applications work in phases, such as a migration or a compaction, so a change tends to follow one of its family.
+  const previous = weighted.find((names) => names.includes(state.lastChange ?? ''))
+  state.lastChange = dice.pick(previous && dice.chance(1, 4) ? previous : dice.pick(weighted))
+  return state.lastChange
 }

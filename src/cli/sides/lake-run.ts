@@ -4,6 +4,7 @@ import { earlierRun, flagOr, type SideSpecs, type TargetFlags } from '../../conf
 import { lakeCatalogText, type TargetSpec } from '../../config/target-spec.js'
 import type { Workload } from '../../model/workload.js'
 import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
+import { findPostgres } from '../../targets/postgres-server/binaries.js'
 import type { TargetIncident } from './opened-side.js'
 import { openSides, type SidesCallbacks } from './sides.js'
 
@@ -22,6 +23,20 @@ export function withClients<T extends TargetFlags>(flags: T): T {
     reference: inFrontOf(flagOr(flags.reference, 'reference', config.reference) ?? 'duckdb'),
     subject: inFrontOf(flagOr(flags.subject, 'subject', config.subject) ?? 'lab'),
   }
+}
+
+/**
+ * Like `withClients`, but a catalog server is compared with real PostgreSQL by default, if that is installed. The client has separate
+ * code for PostgreSQL catalogs, and only such a reference shows that a bug in this code is not the server's.
+ */
+export function withClientsForRun<T extends TargetFlags>(flags: T): T {
+  const wrapped = withClients(flags)
+  const config = loadConfig(flags.config ?? configFromEnvironment())
+  const isNamed = flagOr(flags.reference, 'reference', config.reference) !== undefined
+  if (isNamed || !lakeCatalogText(wrapped.subject ?? '')) return wrapped
+  const directory = flagOr(flags.postgresDir, 'postgres-dir')
+  const { kind } = findPostgres({ directory, path: process.env.PATH })
+  return kind === 'found' ? { ...wrapped, reference: 'ducklake:postgres' } : wrapped
 }
 
 function inFrontOf(target: string): string {

@@ -18,7 +18,7 @@ import type { Learned } from '../../../runner/guidance/learned.js'
 import { supportsOf } from '../../../runner/requirements.js'
 import type { RunRecord } from '../../output/record.js'
 import { allOracles, allWorkloads, pick } from '../../registry.js'
-import { areForClients, withClients } from '../../sides/lake-run.js'
+import { areForClients, withClientsForRun } from '../../sides/lake-run.js'
 import type { GivenFlags } from '../flags.js'
 
 export type RunRequest = ReturnType<typeof runRequest>
@@ -27,7 +27,7 @@ export function runRequest(asked: GivenFlags) {
   const { workloads: configured = [] } = loadConfig(asked.config ?? configFromEnvironment())
   const names = asked.workload?.length ? asked.workload : configured
   const named = pick(allWorkloads(), names, 'workload')
-  const flags = areForClients(named) ? withClients(asked) : asked
+  const flags = areForClients(named) ? withClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
   const search = resolveSearch(flags, config)
   const oracles = pick(allOracles(), flags.oracle ?? [], 'oracle')

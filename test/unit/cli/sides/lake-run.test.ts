@@ -3,8 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { WORKLOADS } from '../../../../src/cli/registry.js'
-import { areForClients, withClients } from '../../../../src/cli/sides/lake-run.js'
+import {
+  areForClients,
+  withClients,
+  withClientsForRun,
+} from '../../../../src/cli/sides/lake-run.js'
 import { resolveSides, targetFlags } from '../../../../src/config/settings.js'
+import { findPostgres } from '../../../../src/targets/postgres-server/binaries.js'
 
 beforeEach(() => {
   for (const name of Object.keys(process.env)) {
@@ -38,6 +43,18 @@ test.each([
   ],
 ])('%j', (flags, expected) => {
   expect(withClients({ ...flags, config: configFile({}) })).toMatchObject(expected)
+})
+
+test('a run compares a catalog server with PostgreSQL, if that is installed', () => {
+  const flags = { config: configFile({}), subject: 'lab' }
+  const isInstalled = findPostgres({ path: process.env.PATH }).kind === 'found'
+  expect(withClientsForRun(flags).reference).toBe(isInstalled ? 'ducklake:postgres' : 'ducklake')
+  for (const other of [
+    { postgresDir: flags.config },
+    { reference: 'duckdb' },
+    { subject: 'duckdb' },
+  ])
+    expect(withClientsForRun({ ...flags, ...other }).reference).toBe('ducklake')
 })
 
 test('a name of the config file can hold the catalog, with its password and flags', () => {

@@ -1,0 +1,138 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { differential } from '../../oracles/differential/differential.js'
+import { lakeModel } from '../../oracles/lake-model/lake-model.js'
+import { planOfSessions } from '../../src/model/plan.js'
+import type { Target } from '../../src/model/target.js'
+import { wrap } from '../../src/model/wrap.js'
+import { absentTarget } from '../../src/targets/absent.js'
+import { openLakeTarget } from '../../src/targets/ducklake/open-lake.js'
+import { ducklake } from '../../src/targets/profile/ducklake.js'
+import { mismatchOf, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { findExtensions } from './extensions.js'
+
+const extensions = findExtensions()
+if ('missing' in extensions)
+  process.stderr.write(`SKIPPED: the lake model; ${extensions.missing}\n`)
+
+/** One statement per line. `b:` selects the second session. These steps make snapshots 1 and 2. */
+const SETUP = `ATTACH 'ducklake:LAKE' AS LAKE (DATA_INLINING_ROW_LIMIT 0)
+  CREATE TABLE LAKE.t (k INTEGER NOT NULL, v VARCHAR DEFAULT 'x')
+  INSERT INTO LAKE.t VALUES (1, 'a'), (2, 'b'), (2, 'b')`
+
+let scopeCount = 0
+
+function runScript(script: string, subject: Target, reference = absentTarget): Promise<Trial> {
+  const lines = `${SETUP}\n${script}`.replaceAll('LAKE', () => '${db:lake}').split(/\n\s*/)
+  const plan = planOfSessions(
+    lines.map((line) => (line.startsWith('b: ') ? ['b', line.slice(3)] : ['a', line])),
+  )
+  const oracles = reference === absentTarget ? [lakeModel] : [differential, lakeModel]
+  return tryPlan(plan, { reference, subject, profile: ducklake }, oracles, {
+    timeoutMs: 300_000,
+    nowNs: () => process.hrtime.bigint(),
+    nextScope: () => ({ schema: `goldeneye_model_${++scopeCount}` }),
+  })
+}
+
+/** A client that executes something else than it was asked to. */
+function mutate(target: Target, from: string, to: string): Target {
+  return wrap(target, {
+    open: async (node, scope) => {
+      const session = await target.open(node, scope)
+      return wrap(session, {
+        send: (sent, limits) => session.send({ ...sent, sql: sent.sql.replace(from, to) }, limits),
+      })
+    },
+  })
+}
+
+describe.skipIf('missing' in extensions)('the lake model', () => {
+  let directory: string
+  let client: Target
+  let other: Target
+  beforeAll(async () => {
+    directory = mkdtempSync(join(tmpdir(), 'goldeneye-model-'))
+    const options = {
+      directory,
+      extensionDirectory: 'folder' in extensions ? extensions.folder : '',
+    }
+    client = await openLakeTarget({ name: 'client', ...options }, { kind: 'file' })
+    other = await openLakeTarget({ name: 'other', ...options }, { kind: 'file' })
+  })
+  afterAll(async () => {
+    await Promise.all([client.close(), other.close()])
+    rmSync(directory, { recursive: true })
+  })
+
+  test('predicts every read of a correct history', async () => {
+    const { verdicts, evidence } = await runScript(
+      `SET VARIABLE old = (SELECT max(snapshot_time) FROM LAKE.snapshots())
+      BEGIN
+      b: UPDATE LAKE.t SET v = v WHERE k = 1
+      ALTER TABLE LAKE.t ADD COLUMN n INTEGER DEFAULT 7
+      b: INSERT INTO LAKE.t (k) VALUES (3)
+      SELECT * FROM LAKE.t
+      COMMIT
+      SELECT * FROM LAKE.table_changes('t', 2, 5)
+      MERGE INTO LAKE.t USING range(3, 5) s(i) ON t.k = i WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN INSERT VALUES (i, 'm', 0)
+      BEGIN
+      DELETE FROM LAKE.t WHERE k = 2
+      INSERT INTO LAKE.t (k) VALUES (NULL)
+      COMMIT
+      ALTER TABLE LAKE.t RENAME TO u
+      CALL ducklake_merge_adjacent_files('LAKE')
+      SELECT * FROM LAKE.t AT (TIMESTAMP => getvariable('old'))
+      USE LAKE
+      SELECT u.k, x.v FROM u LEFT JOIN t x AT (VERSION => 2) USING (k)`,
+      client,
+    )
+    expect(verdicts.map(({ verdict }) => verdict)).toEqual([{ kind: 'agree', ignored: [] }])
+    const rowCounts = evidence.subject.predictions
+      ?.get(lakeModel.name)
+      ?.flatMap((one) => (one.kind === 'predicted' ? one.outcomes : []))
+      .flatMap((outcome) => (outcome.kind === 'rows' ? [outcome.rows.length] : []))
+    expect(rowCounts).toEqual([3, 6, 3, 6])
+  })
+
+  const UPDATE = "UPDATE LAKE.t SET v = 'z' WHERE k = 1"
+  const TRAVEL = `${UPDATE}\nFROM LAKE.t AT (VERSION => 2)`
+
+  test.each([
+    ['read returns the wrong rows', `BEGIN\n${UPDATE}\nCOMMIT\nFROM LAKE.t`, 'COMMIT', 'ROLLBACK'],
+    ['time travel returns the wrong rows', TRAVEL, '=> 2', '=> 3'],
+    [
+      'change feed returns the wrong rows',
+      `${UPDATE}\nFROM LAKE.table_deletions('t', 3, 3)`,
+      'deletions',
+      'insertions',
+    ],
+    ['INSERT succeeds but must fail', 'INSERT INTO LAKE.t (k) VALUES (NULL)', 'NOT NULL', ''],
+    [
+      'COMMIT succeeds but must fail',
+      `BEGIN\n${UPDATE}\nb: ${UPDATE}\nCOMMIT`,
+      'COMMIT',
+      'ROLLBACK',
+    ],
+    ['read fails', 'ALTER TABLE LAKE.t RENAME TO u\nFROM LAKE.u', 'TO u', 'TO w'],
+  ])('catches a mutant: %s', async (variant, script, from, to) => {
+    const trial = await runScript(script, mutate(client, from, to))
+    expect(mismatchOf(trial)?.mismatch).toMatchObject({ code: 'lake-model', facts: { variant } })
+  })
+
+  test('is inconclusive after a write that it cannot follow', async () => {
+    const { verdicts } = await runScript('DELETE FROM LAKE.t WHERE rowid = 0\nFROM LAKE.t', client)
+    expect(verdicts[0]?.verdict.kind).toBe('inconclusive')
+  })
+
+  test('blames the subject only if the reference matches the model', async () => {
+    const [wrong, wrongReference] = [mutate(client, '=> 2', '=> 3'), mutate(other, '=> 2', '=> 3')]
+    expect(mismatchOf(await runScript(TRAVEL, wrong, other))?.mismatch.stepIndex).toBe(4)
+    for (const subject of [wrong, client]) {
+      const trial = await runScript(TRAVEL, subject, wrongReference)
+      expect([mismatchOf(trial), trial.evidence.upstreamFrom]).toEqual([undefined, 4])
+    }
+  })
+})
