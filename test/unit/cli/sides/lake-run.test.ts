@@ -48,7 +48,8 @@ test.each([
 test('a run compares a catalog server with PostgreSQL, if that is installed', () => {
   const flags = { config: configFile({}), subject: 'lab' }
   const isInstalled = findPostgres({ path: process.env.PATH }).kind === 'found'
-  expect(withClientsForRun(flags).reference).toBe(isInstalled ? 'ducklake:postgres' : 'ducklake')
+  const reference = isInstalled ? 'ducklake:postgres' : 'ducklake'
+  expect(withClientsForRun(flags)).toMatchObject({ reference })
   for (const other of [
     { postgresDir: flags.config },
     { reference: 'duckdb' },
