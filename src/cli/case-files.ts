@@ -1,8 +1,10 @@
-import { type Dirent, existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
-import { basename, dirname, extname, join } from 'node:path'
-import { canLoad, isFolder } from '../cases/import/load.js'
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { extname, join } from 'node:path'
+import { isBlob } from '../cases/blob.js'
+import { explainCompanion, type FolderEntry, scanFolder } from '../cases/import/folder.js'
+import { isStandardInput } from '../cases/import/format.js'
+import { isFolder, isZip, listFiles } from '../files/file-tree.js'
 import { whyUnreadable } from '../files/read-bytes.js'
-import { SUITE_MANIFEST } from '../model/case.js'
 import { UsageError } from '../model/errors.js'
 
 const FINDING_ID = /^GE-[0-9a-f]{8}$/
@@ -18,6 +20,36 @@ export function caseFiles(names: readonly string[], reports: string): readonly s
     if (looksLikeFolder(name) && !existsSync(name)) throw noFolder(name)
     return isFolder(name) ? casesIn(name) : [name]
   })
+}
+
+/** Like caseFiles, but searches folders and zip archives for every format, and also returns the skipped files. */
+export async function findInputs(names: readonly string[], reports: string) {
+  const found: (readonly FolderEntry[])[] = []
+  for (const name of names) {
+    const files =
+      isBlob(name) || isFindingId(name) || isStandardInput(name) ? undefined : listFiles(name)
+    const isOneFile = !files || (files.length === 1 && isZip(name))
+    const entries: readonly FolderEntry[] = isOneFile
+      ? caseFiles([name], reports).map((path) => ({ path }))
+      : await scanFolder(name, files)
+    if (entries.every(({ skipReason }) => skipReason)) throw noCase(name, entries)
+    found.push(entries)
+  }
+  const all = found.flat()
+  return {
+    files: all.filter(({ skipReason }) => !skipReason).map(({ path }) => path),
+    skipped: all.filter(({ skipReason }) => skipReason),
+  }
+}
+
+function noCase(folder: string, skipped: readonly FolderEntry[] = []): UsageError {
+  const isAlembic = skipped.some(({ path }) => /\bversions[\\/].*\.py$/.test(path))
+  return new UsageError(
+    `${folder} holds no case (.case.sql, .sql, .jsonl, .test)`,
+    isAlembic
+      ? 'write the migrations as SQL: alembic upgrade head --sql | npx --no-install goldeneye replay -'
+      : 'name a case file, or a folder that holds some',
+  )
 }
 
 /** Whether a word can be nothing but a folder: it has no extension, and is no finding, no blob and not standard input. */
@@ -57,60 +89,19 @@ export function caseOfFinding(id: string, reports: string): string {
 export function casesIn(folder: string): readonly string[] {
   const files = anyCasesIn(folder)
   if (files.length > 0) return files
-  throw new UsageError(
-    `${folder} holds no case (.case.sql, .sql, .jsonl, .test)`,
-    'name a case file, or a folder that holds some',
-  )
+  throw noCase(folder)
 }
 
-/** The cases of a folder, sorted by path. For a finding of a run, only its smallest case. */
+/** Corpus commands rewrite and delete files, so they search only for these. */
+const CORPUS_FILE = /\.(?:sql|jsonl|test|test_slow)$/i
+
+/** The cases of a corpus folder, sorted by path. For a finding of a run, only its reduced case. */
 export function anyCasesIn(folder: string): readonly string[] {
-  const all = [...filesBelow(folder, new Set())].sort()
-  const names = new Set(all)
-  const hasSibling = (file: string, name: string) => names.has(join(dirname(file), name))
-  return (
-    all
-      .filter((file) => IN_FOLDERS.test(file) && canLoad(file))
-      .filter((file) => !hasSibling(file, 'mismatch.json') || /(?:^|[\\/])case\.sql$/.test(file))
-      // In a folder of EXPORT DATABASE, load.sql brings its schema along.
-      .filter((file) => basename(file) !== 'schema.sql' || !hasSibling(file, 'load.sql'))
-      .map((file) => join(folder, file))
-  )
+  const files = new Set(listFiles(folder))
+  return [...files]
+    .filter((file) => CORPUS_FILE.test(file) && explainCompanion(file, files) === undefined)
+    .map((file) => join(folder, file))
 }
-
-/** Folders of a project that hold files of others: goldeneye itself brings a corpus along in `node_modules`. */
-const OF_OTHERS: ReadonlySet<string> = new Set(['node_modules', '.git'])
-
-/** Paths relative to the folder. Each real folder is read once, because links may lead to it twice or form a circle. */
-function filesBelow(folder: string, seen: Set<string>): readonly string[] {
-  const real = realpathSync(folder)
-  // A recorded suite is not part of the corpus around it, so `corpus minimize` must not see its cases.
-  if (seen.has(real) || existsSync(join(folder, SUITE_MANIFEST))) return []
-  seen.add(real)
-  const entries = entriesOf(folder).filter(({ name }) => !OF_OTHERS.has(name))
-  const isBelow = (entry: Dirent) =>
-    entry.isDirectory() || (entry.isSymbolicLink() && isFolder(join(folder, entry.name)))
-  const folders = entries.filter(isBelow)
-  const linksLast = folders.sort((a, b) => Number(a.isSymbolicLink()) - Number(b.isSymbolicLink()))
-  return [
-    ...entries.filter((entry) => !folders.includes(entry)).map(({ name }) => name),
-    ...linksLast.flatMap(({ name }) =>
-      filesBelow(join(folder, name), seen).map((file) => join(name, file)),
-    ),
-  ]
-}
-
-function entriesOf(folder: string): readonly Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true })
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException
-    throw new UsageError(`${folder} cannot be read (${code})`, 'make it readable, or move it away')
-  }
-}
-
-/** In a folder, many a `.csv` or `.json` is no case. Such files are read when they are named. */
-const IN_FOLDERS = /\.(?:sql|jsonl|test|test_slow)$/i
 
 /** Takes the file, and the line if there is one, off the beginning of the message. */
 export function brokenFile(file: string, { message, hint }: UsageError) {

@@ -3,8 +3,10 @@ import { basename, dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
 import { howToGive } from '../cases/file-secrets.js'
 import { caseName, isFolder, loadCase } from '../cases/import/load.js'
+import { findMigrations } from '../cases/import/migrations/layout.js'
 import { givenSecret } from '../config/secret.js'
 import { reportsFolder, resolveSearch, resolveSides, type TargetFlags } from '../config/settings.js'
+import { listFiles } from '../files/file-tree.js'
 import { UsageError } from '../model/errors.js'
 import type { Step } from '../model/plan.js'
 import { EVENTS_FILE } from '../report/event-log.js'
@@ -96,7 +98,8 @@ export function flagsOfTargets(words: readonly string[]): TargetFlags {
 /** The case that a word stands for, with other values where --anonymise asks for them. Opens nothing. Throws UsageError. */
 export async function oneCase(word: string, asked: GivenFlags) {
   checkAnonymise(asked.anonymise)
-  const file = oneFile(word, reportsFolder(asked))
+  const isMigrations = isFolder(word) && (await findMigrations(word, listFiles(word) ?? []))
+  const file = isMigrations ? word : oneFile(word, reportsFolder(asked))
   // The sides are those of the run that has found it, unless the user names others.
   const flags = onTargetsOf([file], asked)
   const { config, ...specs } = resolveSides(flags)

@@ -1,7 +1,6 @@
-import { gunzipSync } from 'node:zlib'
 import { UsageError } from '../model/errors.js'
-import { limitText, TEXT_LENGTH_MAX } from '../model/limits.js'
 import { wordTable } from '../model/word-table.js'
+import { unpack } from './unpack.js'
 
 export interface DecodeOptions {
   /** The encoding as the user named it; it wins over what the file says. */
@@ -10,9 +9,9 @@ export interface DecodeOptions {
   readonly next?: string
 }
 
-/** Decodes UTF-8, UTF-16 and gzip. Another encoding has to be named: a wrong guess would change values unseen. */
+/** Unpacks and decodes UTF-8 and UTF-16. Another encoding has to be named: a wrong guess would change values unseen. */
 export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptions = {}): string {
-  const plain = unpacked(bytes, name)
+  const plain = unpack(bytes, name)
   const text = options.encoding
     ? decodeAs(plain, labelOf(options.encoding), name)
     : decodeMarked(plain, name, options)
@@ -22,32 +21,6 @@ export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptio
 /** How to read a file piece by piece that begins with these bytes, which are not compressed. Throws UsageError. */
 export function encodingOf(first: Uint8Array, { encoding }: DecodeOptions = {}): string {
   return encoding ? labelOf(encoding) : (utf16Of(first) ?? 'utf-8')
-}
-
-function unpacked(bytes: Uint8Array, name: string): Uint8Array {
-  if (begins(bytes, [0x50, 0x4b, 0x03, 0x04])) {
-    throw new UsageError(
-      `${name}: this is a ZIP archive, such as an Excel workbook.`,
-      'Unpack it, or save the workbook as CSV UTF-8.',
-    )
-  }
-  if (begins(bytes, [0x50, 0x47, 0x44, 0x4d, 0x50])) {
-    throw new UsageError(
-      `${name}: this is a dump in PostgreSQL's own format, and not SQL.`,
-      `Write it as SQL: pg_restore -f dump.sql ${name}`,
-    )
-  }
-  if (!begins(bytes, [0x1f, 0x8b])) return bytes
-  try {
-    return gunzipSync(bytes, { maxOutputLength: TEXT_LENGTH_MAX })
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE')
-      throw new UsageError(
-        `${name}: this gzip file holds more than ${limitText(TEXT_LENGTH_MAX)} characters, which is the limit.`,
-        'Unpack it and split it.',
-      )
-    throw new UsageError(`${name}: this gzip file is damaged.`, 'Copy it again.')
-  }
 }
 
 function decodeMarked(bytes: Uint8Array, name: string, { next }: DecodeOptions): string {

@@ -89,3 +89,14 @@ function readUpTo(path: string, bytesMax: number): Buffer {
     closeSync(file)
   }
 }
+
+/** Reads at most `count` bytes from the start of a regular file. */
+export function readFirstBytes(path: string, count: number): Buffer {
+  const file = openSync(path, 'r')
+  try {
+    const bytes = Buffer.alloc(count)
+    return bytes.subarray(0, readSync(file, bytes, 0, count, 0))
+  } finally {
+    closeSync(file)
+  }
+}

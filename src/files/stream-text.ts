@@ -1,4 +1,4 @@
-import { closeSync, createReadStream, fstatSync, openSync, readSync } from 'node:fs'
+import { createReadStream, type ReadStream, statSync } from 'node:fs'
 import { PassThrough } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
@@ -6,6 +6,14 @@ import { UsageError } from '../model/errors.js'
 import { limitText, TEXT_LENGTH_MAX } from '../model/limits.js'
 import { countOf } from './count-of.js'
 import { type DecodeOptions, encodingOf, firstBrokenLine, withUnixLineEnds } from './decode-text.js'
+import { readFirstBytes } from './read-bytes.js'
+import {
+  createZstdDecoder,
+  damaged,
+  detectPacking,
+  rejectPacked,
+  SIGNATURE_BYTES,
+} from './unpack.js'
 
 /** The approximate number of characters that are read at once. */
 export const PIECE_LENGTH = 4 * 1024 * 1024
@@ -34,6 +42,7 @@ export async function* streamText(
     return isWindows ? whole.replaceAll('\r\n', '\n') : whole
   }
   for await (const chunk of source.chunks) {
+    if (!decoder) rejectPacked(chunk, path)
     decoder ??= new TextDecoder(encodingOf(chunk, options), { fatal: true })
     const decoded = decode(decoder, chunk, () => ({
       path,
@@ -82,42 +91,59 @@ function decode(
   }
 }
 
+/** Logs compress up to about 100-fold. A large file that expands much further could keep a run busy for days. */
+const EXPANSION_MAX = 500
+
 function openChunks(path: string, highWaterMark: number) {
+  const packing = detectPacking(readFirstBytes(path, SIGNATURE_BYTES))
+  const bytesMax = Math.max(TEXT_LENGTH_MAX, statSync(path).size * EXPANSION_MAX)
   const file = createReadStream(path, { highWaterMark })
-  if (!isGzip(path))
-    return { chunks: file as AsyncIterable<Buffer>, bytesRead: () => file.bytesRead }
+  async function* readChunks(): AsyncGenerator<Uint8Array> {
+    const chunks: AsyncIterable<Uint8Array> =
+      packing === 'gzip'
+        ? streamGzip(file, path)
+        : packing === 'zstd'
+          ? streamZstd(file, path)
+          : file
+    let length = 0
+    for await (const chunk of chunks) {
+      length += chunk.length
+      if (length > bytesMax)
+        throw new UsageError(
+          `${path}: this ${packing} file unpacks to more than ${EXPANSION_MAX} times its size, which is the limit.`,
+          'If that is expected, unpack it and name the result.',
+        )
+      yield chunk
+    }
+  }
+  return { chunks: readChunks(), bytesRead: () => file.bytesRead }
+}
+
+async function* streamGzip(file: ReadStream, path: string): AsyncGenerator<Uint8Array> {
+  const highWaterMark = file.readableHighWaterMark
   const unpacked = new PassThrough({ highWaterMark })
   const done = pipeline(file, createGunzip({ chunkSize: highWaterMark }), unpacked)
   done.catch(() => undefined) // The same error ends the loop over the chunks.
-  return { chunks: damagedAsUsage(unpacked, path), bytesRead: () => file.bytesRead }
-}
-
-async function* damagedAsUsage(chunks: AsyncIterable<Buffer>, path: string) {
   try {
-    yield* chunks
+    yield* unpacked
   } catch (error) {
-    if (!String((error as NodeJS.ErrnoException).code).startsWith('Z_')) throw error
-    throw new UsageError(`${path}: this gzip file is damaged.`, 'Copy it again.')
+    const isDamaged = String((error as NodeJS.ErrnoException).code).startsWith('Z_')
+    throw isDamaged ? damaged(path, 'gzip') : error
   }
 }
 
-function isGzip(path: string): boolean {
-  return gzipSize(path) !== undefined
+async function* streamZstd(file: ReadStream, path: string): AsyncGenerator<Uint8Array> {
+  const decode = createZstdDecoder(path)
+  for await (const chunk of file) yield* decode(chunk, false)
+  yield* decode(new Uint8Array(), true)
 }
 
-/** How many bytes of text a file holds. A compressed one says it in its last four bytes. */
-export function textSize(path: string, fileSize: number): number {
-  return Math.max(fileSize, gzipSize(path) ?? 0)
-}
-
-function gzipSize(path: string): number | undefined {
-  const [first, last] = [Buffer.alloc(2), Buffer.alloc(4)]
-  const file = openSync(path, 'r')
-  try {
-    readSync(file, first, 0, 2, 0)
-    readSync(file, last, 0, 4, Math.max(0, fstatSync(file).size - 4))
-  } finally {
-    closeSync(file)
+/** Whether a file has at least this many bytes after unpacking. */
+export async function holdsAtLeast(path: string, bytes: number): Promise<boolean> {
+  let length = 0
+  for await (const chunk of openChunks(path, CHUNK_BYTES).chunks) {
+    length += chunk.length
+    if (length >= bytes) return true
   }
-  return first[0] === 0x1f && first[1] === 0x8b ? last.readUInt32LE() : undefined
+  return false
 }

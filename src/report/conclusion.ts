@@ -8,6 +8,7 @@ import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { TextColour } from './console/paint.js'
 import type { Claim, CountedReason, EventOf } from './events.js'
 import { elsewhereText, type FindingSummary, isCounted, withCause } from './findings.js'
+import type { InputSummary } from './input/input-summary.js'
 import { type KnownSummary, seenKnown } from './known.js'
 import { formatCount, percent, plural } from './numbers.js'
 import { onBoth, type WithReference } from './on-both.js'
@@ -34,6 +35,7 @@ export interface ConclusionFacts extends CaseTables, WithReference {
   readonly checks?: CheckSummary
   readonly unrepaired: readonly FaultState[]
   readonly claims: readonly Claim[]
+  readonly input?: InputSummary
   readonly open: readonly unknown[]
   /** Mismatches whose case did not finish. */
   readonly unfollowed: readonly unknown[]
@@ -175,8 +177,12 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
 /** A log may begin after its tables were made, and then a script has to make them. */
 function howToCreateFirst(files: readonly string[]): string {
   const [first = ''] = files
+  const isNumbered = files.every((file) => /(?:^|[\\/])V?\d[^\\/]*$/.test(file))
+  const inOrder = isNumbered
+    ? files.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+    : files
   if (files.length > 1 && files.every((file) => file.endsWith('.sql')))
-    return `each file has a place of its own; as one case: cat ${files.join(' ')} | npx --no-install goldeneye replay -`
+    return `each file has a place of its own; as one case: cat ${inOrder.join(' ')} | npx --no-install goldeneye replay -`
   if (files.length === 1 && /\.(?:csv|jsonl?|log)$/.test(first))
     return `have a script create what it needs: (cat schema.sql; npx --no-install goldeneye export ${first}) | npx --no-install goldeneye replay -`
   return 'have the file create what its statements need; -- @expect catalog, above a statement, says that it shall fail so'
@@ -195,9 +201,13 @@ function whyNothingJudged(evidence: ConclusionFacts) {
   }
   const failed = failures.reduce((sum, { count }) => sum + count, 0)
   if (failed * 2 > totals.statements) {
+    const first = evidence.input?.firstFailures[0]
+    const isDefinition = first !== undefined && /^create table\b/i.test(first.sql)
     const next = isUnreadable(evidence)
       ? 'see whether it is SQL for DuckDB, which cannot parse it'
-      : howToCreateFirst(workloads.map(({ workload }) => workload))
+      : isDefinition
+        ? `fix or remove the statement at ${first.file}:${first.line}; later failures usually follow from it`
+        : howToCreateFirst(workloads.map(({ workload }) => workload))
     const most = failures.slice(0, FAILURES_SHOWN_MAX).map(failureText).join(', ')
     const count = failedText(failed, totals.statements)
     return { reason: `${count}${onBoth(evidence, ' on both sides')}: ${most}`, next }

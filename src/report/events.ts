@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { TargetFacts } from '../model/target.js'
 import { VALUE_FORMATS } from '../model/value-format.js'
 import { caseChecked, checksStarted, subjectDied } from './checks/check-events.js'
+import { inputAccounted } from './input/input-event.js'
 import { anomalyFields } from './mismatch-facts.js'
 
 /** The major version of the event log. A reader upgrades older events one version at a time, and rejects newer ones. */
@@ -242,6 +243,8 @@ const findingOpened = z.object({
   ...ofCase,
   /** Where the case is a file: the line of the statement that showed it. */
   line: count.optional(),
+  /** The file of that line, if it is a migration or an included file. */
+  file: z.string().optional(),
   mismatch: mismatchSchema,
 })
 
@@ -441,6 +444,7 @@ const bodySchema = z.discriminatedUnion('type', [
   faultsCaused,
   caseFinished,
   caseNotRun,
+  inputAccounted,
   checksStarted,
   caseChecked,
   subjectDied,

@@ -11,6 +11,8 @@ export interface Occurrence {
   readonly index: number
   /** Where the workload is a file: the line of the statement that showed it. */
   readonly line?: number
+  /** The file of that line, if it is a migration or an included file. */
+  readonly file?: string
 }
 
 /** Everything known about one fingerprint, by the best confirmed case that showed it; among equals the smallest. */
@@ -177,15 +179,15 @@ function storiesOf(events: readonly RunEvent[]): readonly FindingEvents[] {
 function summaryOf(events: FindingEvents): FindingSummary | undefined {
   const { opened, closed, confirmed, reduced } = events
   if (!opened || !closed) return undefined
-  const { workload, index, line, oracle } = opened
+  const { workload, index, line, file, oracle } = opened
   const { answers, ...facts } = withoutName(closed)
   return {
     ...facts,
-    ...{ oracle, workload, index, line },
+    ...{ oracle, workload, index, line, file },
     openedMs: opened.t,
     confirmed: confirmed && withoutName(confirmed),
     reduced: reduced && withoutName(reduced),
-    seen: [{ workload, index, line }],
+    seen: [{ workload, index, line, file }],
     shows: [],
     seenAt: [],
     answers: answers === undefined ? [] : [answers],

@@ -8,6 +8,7 @@ import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
 import { faultsText } from './faults.js'
 import type { FindingSummary } from './findings.js'
+import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
 import { expiredText, knownText, seenKnown, unseenText } from './known.js'
 import { moreWorkersText } from './more-workers.js'
 import { formatCount, formatDuration, plural } from './numbers.js'
@@ -51,14 +52,19 @@ type Row = readonly [
 const DOUBTS_ON_TERMINAL = { reasonsMax: 5, lengthMax: 180 }
 const DOUBTS_ON_PAGE = { reasonsMax: 100, lengthMax: 400 }
 const NAMES_ON_TERMINAL = 12
+const PLACES_ON_TERMINAL = 3
+const PLACES_ON_PAGE = 200
 
 /** What a reader should know before believing the conclusion, the most important first. */
 export function remarksOf(
   summary: RunSummary,
   place: 'terminal' | 'page' = 'page',
 ): readonly Remarks[] {
-  const { known, notRun } = summary
+  const { known, notRun, input } = summary
   const isShort = place === 'terminal'
+  const placesMax = isShort ? PLACES_ON_TERMINAL : PLACES_ON_PAGE
+  const hasInput = input.groups.length > 0
+  const bothSides = onBoth(summary, ' on both sides')
   const isUnchecked = summary.ignored.some(({ what }) => what === WITHOUT_PROFILE.what)
   return filled([
     ['Workloads that did not run', [describeIdleWorkloads(summary)], '! ', 'info'],
@@ -66,6 +72,17 @@ export function remarksOf(
     ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
     ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
     ...listCheckRemarks(summary.checks).map(({ title, lines, mark }): Row => [title, lines, mark]),
+    [
+      'Input',
+      hasInput ? [formatInputTotals(input, bothSides)] : [],
+      input.compared < input.statements ? 'input: ' : undefined,
+    ],
+    [
+      'First unexpected failure',
+      input.firstFailures.map(formatFailure),
+      '! first failure: ',
+      'info',
+    ],
     ['Versions', [versionsText(summary)], ''],
     // Pages have a table for each.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
@@ -90,7 +107,13 @@ export function remarksOf(
     ['Expired', [expiredText(known)], '! ', 'info'],
     ['Not seen', [unseenText(known)]],
     ['Mended', summary.mended.map(mendedText), '', 'ok'],
-    ['Not executed', summary.skipped.map(countText), 'not executed: '],
+    [`Failed${bothSides}`, formatGroups(input, 'failed', placesMax)],
+    ['Failed as expected', formatGroups(input, 'failed-as-expected', placesMax)],
+    [
+      'Not executed',
+      hasInput ? formatGroups(input, 'skipped', placesMax) : summary.skipped.map(countText),
+      'not executed: ',
+    ],
     ['Sent as simple queries', summary.simplified.map(countText), 'sent as a simple query: '],
     ['Probable duplicates', summary.groups.map(groupText), ''],
     [

@@ -135,6 +135,7 @@ export function reportJson(summary: RunSummary, folder: string) {
     unrepaired: summary.unrepaired,
     ...{ totals, oracles, workloads, groups, open, unfollowed, known, ignored },
     ...{ skipped, simplified, clients, loads, notRun, incidents, lost },
+    ...(summary.input.groups.length > 0 && { input: summary.input }),
     ...(summary.checks && { checks: summary.checks }),
     findings: findings.map((one) => ({
       ...{ ...one, isCounted: isCounted(one) },

@@ -6,6 +6,7 @@ import { conclude } from './conclusion.js'
 import { type EventOf, type EventType, factsOf, type RunEvent } from './events.js'
 import { casesWithFaults } from './faults.js'
 import { groupFindings } from './findings.js'
+import { summarizeInput } from './input/input-summary.js'
 import { knownSummaries } from './known.js'
 import { listClaims } from './run-claims.js'
 import { listUnrepaired } from './unrepaired.js'
@@ -34,6 +35,7 @@ export function summarize(events: readonly RunEvent[]) {
       ? listCheckClaims(checks, tables.totals)
       : listClaims({ stated: of(events, 'claim'), finished, notRun, faults }),
     ...tables,
+    input: summarizeInput(of(events, 'input-accounted')),
     waited,
     faults,
     ...groupFindings(events),

@@ -103,7 +103,12 @@ function otherFilesOf(
 /** The findings, each once for every file that shows its cause, so that no such file looks clean in CI. */
 export function inEachFile(summary: WithFiles): readonly FindingSummary[] {
   const further = summary.findings.flatMap((one) =>
-    otherFilesOf(one, summary).map((place) => ({ ...one, line: undefined, ...place })),
+    otherFilesOf(one, summary).map((place) => ({
+      ...one,
+      line: undefined,
+      file: undefined,
+      ...place,
+    })),
   )
   // GitHub shows only the first ten, which should be different ones.
   return [...summary.findings, ...further]
@@ -150,19 +155,24 @@ export function statusText(finding: FindingSummary): string {
 }
 
 /** From which the case can be generated again, such as `typed-mutations #1817`; of a file the line, such as `shop.log:17`. */
-export function whereText({ workload, index, line }: Occurrence): string {
-  if (line !== undefined) return `${visible(workload)}:${line}`
+export function whereText({ workload, index, line, file = workload }: Occurrence): string {
+  if (line !== undefined) return `${visible(file)}:${line}`
   return `${visible(workload)} #${index}`
 }
 
 /** Where a reader opens a finding: the line of the file that was replayed, or its smallest case in the folder of the run. */
 export function placeOf(
-  { id, workload, line }: Pick<FindingSummary, 'id' | 'workload' | 'line'>,
+  {
+    id,
+    workload,
+    line,
+    file = workload,
+  }: Pick<FindingSummary, 'id' | 'workload' | 'line' | 'file'>,
   { started }: { readonly started: Pick<RunSummary['started'], 'config'> },
   folder: string,
 ): { readonly file: string; readonly line: number | undefined } {
   const { files } = started.config
-  if (Array.isArray(files) && files.includes(workload)) return { file: workload, line }
+  if (Array.isArray(files) && files.includes(workload)) return { file, line }
   return { file: `${folder}/findings/${id}/case.sql`, line: undefined }
 }
 

@@ -42,3 +42,11 @@ test('a test file of errors that it expects is no reason to doubt the endpoint',
   const { code } = await replay({ 'errors.test': 'statement error\nSELECT sum(1, 2)\n----\n' })
   expect(code).toBe(0)
 })
+
+test('reduce shows the statement that fails on both sides', async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'typo.sql'), 'SELECT 1;\nSELECT pnod;\n')
+  const { code, stderr } = await goldeneye(place, ['reduce', 'typo.sql', '--subject', 'duckdb'])
+  expect(stderr).toMatch(/typo\.sql:2: Binder Error: .*"pnod"/)
+  expect(code).toBe(3)
+})

@@ -1,5 +1,6 @@
 import { ownCopy } from '../../files/own-copy.js'
 import { UsageError } from '../../model/errors.js'
+import type { SourcePlace } from '../../model/input.js'
 import type { SkipCount } from './skips.js'
 import type { TraceRecord } from './trace/trace-records.js'
 
@@ -49,14 +50,14 @@ export class DatabaseChoice {
   }
 
   /** The records for the chosen database, with those that name none. The others are counted in `skips`. */
-  select<T extends Pick<TraceRecord, 'database' | 'sql'>>(
+  select<T extends Pick<TraceRecord, 'database' | 'sql'> & SourcePlace>(
     records: readonly T[],
     skips: SkipCount,
   ): readonly T[] {
     const chosen = this.chosen()
-    return records.filter(({ database, sql }) => {
+    return records.filter(({ database, sql, line, file }) => {
       const isOwn = database === undefined || database === chosen
-      if (!isOwn) skips.add('was sent to another database', sql)
+      if (!isOwn) skips.add('was sent to another database', sql, { line, file })
       return isOwn
     })
   }

@@ -1,40 +1,187 @@
 import { basename } from 'node:path'
+import { UsageError } from '../../model/errors.js'
+import { isTitled } from './plain-sql.js'
+import { isTranscript, startsWithSql } from './psql/transcript.js'
+import { isContainerLog, unwrapContainerLog } from './server-log/container.js'
+import { CSVLOG } from './server-log/entries.js'
 import { usualPrefix } from './server-log/line-prefix.js'
+import type { SkipCount } from './skips.js'
+import type { RecordReader } from './stream/record-ends.js'
+import { DbtLogReader, isDbtLog } from './tool-logs/dbt-log.js'
+import { DuckDBLogReader, isDuckDBLog } from './tool-logs/duckdb-log.js'
+import { TraceReader } from './trace/trace-records.js'
 
-export type InputFormat = 'sql' | 'test' | 'trace' | 'csvlog' | 'jsonlog' | 'stderr-log'
+/** Length of the sample used to detect a format. */
+export const HEAD_LENGTH = 256 * 1024
 
-/** `postgresql.log`, and what rotation makes of it: `postgresql.log.1`, `postgresql.log.2026-12-18-03`. */
-const BY_NAME: readonly (readonly [RegExp, InputFormat])[] = [
-  [/\.sql$/, 'sql'],
-  [/\.(?:test(?:_slow|_coverage)?|slt(?:\.part)?)$/, 'test'],
-  [/\.(?:jsonl|ndjson)$/, 'trace'],
-  [/\.csv(?:\.[\d-]+)?$/, 'csvlog'],
-  [/\.json(?:\.[\d-]+)?$/, 'jsonlog'],
-  [/\.log(?:\.[\d-]+)?$/, 'stderr-log'],
+export interface RecordSource {
+  readonly path: string
+  readonly head: string
+  readonly skips: SkipCount
+  readonly logLinePrefix?: string
+}
+
+interface BaseReader {
+  readonly matches: (head: string) => boolean
+  /** Used only if no reader recognizes the content, so that this reader can say what is wrong with the file. */
+  readonly extension?: RegExp
+}
+
+/** A reader of logs or traces, which hold the statements of several connections. */
+export interface LogFormatReader extends BaseReader {
+  readonly format: 'trace' | 'csvlog' | 'jsonlog' | 'stderr-log' | 'duckdb-log' | 'dbt-log'
+  readonly open: (source: RecordSource) => Promise<RecordReader>
+  /** Whether a PostgreSQL server executed the statements. */
+  readonly isPostgres: (head: string) => boolean
+  /** The advice for a log without statements. */
+  readonly howToLog: string
+}
+
+export type Reader = LogFormatReader | (BaseReader & { readonly format: 'case' | 'sql' | 'test' })
+export type InputFormat = Reader['format']
+
+/** PostgreSQL's parser takes a moment to start, so it is loaded only when needed. */
+const loadServerLogs = () => import('./server-log/open.js')
+const SERVER_LOG = {
+  isPostgres: () => true,
+  howToLog: 'PostgreSQL logs statements with log_statement = all.',
+}
+
+const SCRIPT: Reader = {
+  format: 'sql',
+  extension: /\.(?:p|pg)?sql$/,
+  matches: (head) => startsWithSql(head) || isTranscript(head),
+}
+
+const STDERR_LOG: Reader = {
+  ...SERVER_LOG,
+  format: 'stderr-log',
+  matches: isStderrLog,
+  open: async (source) => (await loadServerLogs()).openStderrLog(source),
+}
+
+/** The readers for files, folders and standard input. The first one that recognizes the content is used. */
+export const READERS: readonly Reader[] = [
+  { format: 'case', matches: isTitled },
+  {
+    format: 'test',
+    extension: /\.(?:test(?:_slow|_coverage)?|slt(?:\.part)?)$/,
+    matches: isSqlLogicTest,
+  },
+  {
+    format: 'trace',
+    extension: /\.(?:jsonl|ndjson)$/,
+    matches: (head) => /^\s*\{.*"kind"\s*:\s*"(?:sql|simple|txn|client|error)"/.test(head),
+    open: async ({ path }) => new TraceReader(path),
+    isPostgres: () => false,
+    howToLog: 'Record a trace with: npx --no-install goldeneye record',
+  },
+  {
+    ...SERVER_LOG,
+    format: 'jsonlog',
+    extension: /\.json(?:\.[\d-]+)?$/,
+    matches: (head) => /^\s*\{.*"error_severity"/.test(head),
+    open: async (source) => (await loadServerLogs()).openJsonLog(source),
+  },
+  {
+    format: 'duckdb-log',
+    matches: (head) => !startsWithSql(head) && isDuckDBLog(head),
+    open: async ({ path, head, skips }) => new DuckDBLogReader(path, head, skips),
+    isPostgres: () => false,
+    howToLog: "DuckDB logs statements after CALL enable_logging('QueryLog').",
+  },
+  {
+    format: 'dbt-log',
+    matches: isDbtLog,
+    open: async () => new DbtLogReader(),
+    isPostgres: (head) => /\bpostgres connection\b|adapter: postgres=/.test(head),
+    howToLog: 'dbt build logs statements with --log-level-file debug.',
+  },
+  {
+    ...SERVER_LOG,
+    format: 'csvlog',
+    extension: /\.csv(?:\.[\d-]+)?$/,
+    // A session id and a line number tell it from other tables that start with a time.
+    matches: (head) =>
+      CSVLOG.test(head) &&
+      /[,;\t]"?[\da-f]+\.[\da-f]+"?[,;\t]"?\d+"?[,;\t].*[,;\t]"?\p{L}+"?[,;\t]"?[\dA-Z]{1,5}"?[,;\t]/u.test(
+        head,
+      ),
+    open: async (source) => (await loadServerLogs()).openCsvLog(source),
+  },
+  STDERR_LOG,
+  SCRIPT,
 ]
 
-/** The format that the extension says, in upper or lower case. A `.gz` behind it does not count. */
-export function formatByName(path: string): InputFormat | undefined {
-  const name = basename(path).toLowerCase().replace(/\.gz$/, '')
-  return BY_NAME.find(([pattern]) => pattern.test(name))?.[1]
+function isSqlLogicTest(head: string): boolean {
+  const first = /^[^#\s].*/m.exec(head)?.[0] ?? ''
+  const isDirective =
+    /^[a-z][a-z_-]*(?:\s[^;(]*)?$/.test(first) || /^(?:statement|query) /.test(first)
+  return (
+    isDirective &&
+    /^(?:statement (?:ok|error|maybe|count \d+)|query (?:error|[TIRBDP?]+))(?:\s|$)/m.test(head)
+  )
+}
+
+function isStderrLog(head: string): boolean {
+  if (usualPrefix(head.split('\n'))) return true
+  // Without a known prefix, `ERROR:` alone could be psql's output.
+  return /^(?!--).{0,300}\bLOG: {1,2}(?:statement|execute|duration|AUDIT)\b/m.test(head)
+}
+
+/** Finds a reader by extension, in any case. The extension of a compressed file is ignored. */
+export function findReaderByName(path: string): Reader | undefined {
+  const name = basename(path)
+    .toLowerCase()
+    .replace(/\.(?:gz|zstd?|zip)$/, '')
+  return READERS.find(({ extension }) => extension?.test(name))
+}
+
+export function findReaderByContent(text: string): Reader | undefined {
+  const head = text.slice(0, HEAD_LENGTH)
+  const isLog = (reader: Reader) => 'open' in reader
+  // A script may hold log lines as data, whereas a log does not start with a whole statement.
+  const isScript =
+    !head.startsWith('\t') &&
+    startsWithSql(head) &&
+    /;\s*$/m.test(head.split(/^\d{4}-|\bLOG: /m, 1)[0] ?? '')
+  const log = isContainerLog(head) ? unwrapContainerLog(head) : head
+  return READERS.find((reader) =>
+    isLog(reader) ? !isScript && reader.matches(log) : reader.matches(head),
+  )
+}
+
+export const KNOWN_FORMATS =
+  'goldeneye reads SQL scripts, shell sessions, sqllogictest files, traces, and logs of PostgreSQL, DuckDB and dbt (docs/formats.md).'
+
+/** Chooses the reader for an input that the user has named. Throws UsageError. */
+export function chooseReader(
+  text: string,
+  path: string,
+  { logLinePrefix }: Pick<RecordSource, 'logLinePrefix'> = {},
+): Reader {
+  const [byContent, byName] = [findReaderByContent(text), findReaderByName(path)]
+  // Directives such as `load` and `set` look like SQL.
+  if (
+    byContent === SCRIPT &&
+    byName?.format === 'test' &&
+    (!text.includes(';') || /^(?:statement|query) /m.test(text))
+  )
+    return byName
+  const reader = byContent ?? byName
+  if (reader) return reader
+  const hasLabels = usualPrefix(text.slice(0, HEAD_LENGTH).split('\n')) !== undefined
+  if (logLinePrefix !== undefined || hasLabels || /\p{Lu}: {2}\S/u.test(text.slice(0, HEAD_LENGTH)))
+    return STDERR_LOG
+  if (isStandardInput(path)) return SCRIPT
+  throw new UsageError(
+    `${path}: the format of this file is not recognized.`,
+    `${KNOWN_FORMATS} To read it as SQL, rename it to .sql.`,
+  )
 }
 
 export function isStandardInput(path: string): boolean {
   return (
     path === '-' || /^\/dev\/(?:stdin|fd\/\d+)$/.test(path) || /^\/proc\/self\/fd\/\d+$/.test(path)
   )
-}
-
-/** A time, and behind it the delimiter and more fields than a prefix of a log on stderr has. */
-export const CSVLOG =
-  /^"?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:[.,]\d+)?(?: ?[^\s",;]+)?"?([,;\t])(?:[^\n]*?\1){8}/
-
-/** The format of a text without a name, by how it begins; SQL if it is nothing else. */
-export function formatByContent(text: string): InputFormat {
-  const head = text.slice(0, 100_000)
-  const first = head.trimStart().split('\n', 1)[0] ?? ''
-  if (first.startsWith('{')) return first.includes('"error_severity"') ? 'jsonlog' : 'trace'
-  if (CSVLOG.test(first)) return 'csvlog'
-  if (/^(?:statement (?:ok|error|maybe|count \d+)|query [A-Z]+)\b/m.test(head)) return 'test'
-  return usualPrefix(head.split('\n').slice(0, 50)) === undefined ? 'sql' : 'stderr-log'
 }

@@ -1,26 +1,38 @@
-import { createReadStream, existsSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { decodeText } from '../../files/decode-text.js'
-import { collectBytes, readBytes, whyUnreadable } from '../../files/read-bytes.js'
+import { isFolder, listFiles } from '../../files/file-tree.js'
 import type { Case } from '../../model/case.js'
 import { UsageError } from '../../model/errors.js'
-import { TEXT_LENGTH_MAX } from '../../model/limits.js'
-import { type Plan, statementsOf } from '../../model/plan.js'
+import type { SourceStatement } from '../../model/input.js'
+import { statementsOf } from '../../model/plan.js'
 import { blobName, decodeBlob, isBlob } from '../blob.js'
 import { withoutFileSecrets } from '../file-secrets.js'
 import { DatabaseChoice } from './databases.js'
-import { formatByContent, formatByName, type InputFormat, isStandardInput } from './format.js'
-import { isTitled, readTitled } from './plain-sql.js'
+import {
+  chooseReader,
+  HEAD_LENGTH,
+  isStandardInput,
+  KNOWN_FORMATS,
+  type LogFormatReader,
+  type Reader,
+} from './format.js'
+import { findMigrations } from './migrations/layout.js'
+import { readTitled } from './plain-sql.js'
+import { readInput } from './read-input.js'
 import { refuseUnsendable } from './refuse-unsendable.js'
-import { ONE_SESSION } from './server-log/stderr-log.js'
 import { SkipCount, type SkippedInput } from './skips.js'
 import { convertSqlLogicTest, type FileNeeds } from './sqllogictest/convert.js'
 import { findRepository } from './sqllogictest/repository.js'
-import { asLogged, recordReader, type StreamOptions } from './stream/records.js'
+import { countRecords, openRecords, type StreamOptions } from './stream/records.js'
+
+export { isFolder }
 
 export interface LoadedCase {
   readonly case: Case
+  /** The number of input statements, including skipped ones. */
   readonly found: number
+  /** The input statement of each step, or undefined for a step that goldeneye added. By default, each step is one. */
+  readonly sources?: readonly (SourceStatement | undefined)[]
   readonly skipped: readonly SkippedInput[]
   /** The line on which each step begins, counted from 1, if the format has line numbers. */
   readonly lines?: readonly number[]
@@ -39,36 +51,49 @@ export interface LoadOptions extends StreamOptions {
   readonly testData?: string
 }
 
-const FORMATS =
-  'A dump of pg_dump -Fc becomes SQL with pg_restore -f dump.sql. Known are .case.sql and .sql (SQL with or without directives), .test and .slt (sqllogictest), .jsonl (traces), .csv, .json and .log (PostgreSQL logs).'
-
 /** The name of a case in messages and reports: its file, or the beginning of a blob. */
 export function caseName(word: string): string {
   if (isStandardInput(word)) return 'stdin'
   return isBlob(word) ? blobName(word) : word
 }
 
-/** Loads a case from a blob or a file, whose extension decides the format. Throws UsageError with the line. */
+/** Loads a case from a token, a file, standard input or a migration folder. Throws UsageError with the line. */
 export async function loadCase(path: string, options: LoadOptions = {}): Promise<LoadedCase> {
   if (isBlob(path)) return withoutSecrets(loadBlob(path), options)
-  const format = formatByName(path)
-  if (!format && !isStandardInput(path)) throw noFile(path)
+  if (/^GE-[^./]*$/.test(path) && !existsSync(path))
+    throw new UsageError(
+      `${path} is no id of a finding.`,
+      'An id is GE- and eight digits of 0-9 and a-f, as in the reports.',
+    )
   const name = caseName(path)
-  const text = await readText(path, options)
+  const files = isStandardInput(path) ? undefined : listFiles(path)
+  const migrations = files && (await findMigrations(path, files))
+  if (migrations) {
+    const { loadMigrations } = await import('./migrations/load.js')
+    return withoutSecrets(validate(await loadMigrations(path, migrations, options), name), options)
+  }
+  const text = await readInput(path, options)
   if (text.trim() === '')
-    throw new UsageError(`${name}: the file is empty, there is no statement to run in it.`, FORMATS)
-  const isLogOnStdin = format === undefined && options.logLinePrefix !== undefined
-  const known = format ?? (isLogOnStdin ? 'stderr-log' : formatByContent(text))
-  const read = await loadText(text, name, { ...options, format: known })
-  refuseUnsendable({ steps: read.case.plan.steps, lines: read.lines }, name)
-  const loaded = withoutSecrets(read, options)
+    throw new UsageError(
+      `${name}: the file is empty, there is no statement to run in it.`,
+      KNOWN_FORMATS,
+    )
+  const reader = chooseReader(text, path, options)
+  const loaded = await loadText(text, name, { ...options, reader })
+  return withoutSecrets(
+    validate(loaded, name, 'open' in reader ? reader.howToLog : undefined),
+    options,
+  )
+}
+
+function validate(loaded: LoadedCase, name: string, hint = KNOWN_FORMATS): LoadedCase {
+  refuseUnsendable({ steps: loaded.case.plan.steps, lines: loaded.lines }, name)
   if (statementsOf(loaded.case.plan).length > 0 || loaded.isTest) return loaded
-  const [left] = loaded.skipped
-  const why = left ? `: what it has ${left.reason}` : ''
-  const isLog = known !== 'sql' && known !== 'trace'
+  const skipped = loaded.skipped.find(({ unit }) => unit === 'statement')
+  if (!skipped) throw new UsageError(`${name}: there is no statement to run in it.`, hint)
   throw new UsageError(
-    `${name}: there is no statement to run in it${why}.`,
-    isLog && !left ? 'PostgreSQL logs statements with log_statement = all.' : FORMATS,
+    `${name}: there is no statement to run in it: all are skipped (line ${skipped.places[0]?.line}: ${skipped.reason}).`,
+    'Name an input with statements that both sides can run. docs/formats.md lists what is skipped.',
   )
 }
 
@@ -78,49 +103,27 @@ function withoutSecrets(loaded: LoadedCase, { environment }: LoadOptions): Loade
   return { ...loaded, case: { ...loaded.case, plan: { ...plan, steps } } }
 }
 
-function noFile(path: string): UsageError {
-  if (isFolder(path)) {
-    return new UsageError(`${path} is a folder.`, 'Name a file in it.')
-  }
-  if (path.startsWith('GE-')) {
-    const next = 'An id is GE- and eight digits of 0-9 and a-f, as in the reports.'
-    return new UsageError(`${path} is no id of a finding.`, next)
-  }
-  return new UsageError(`${path || "''"}: this extension is not known.`, FORMATS)
-}
-
-export function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory()
-}
-
-export function canLoad(path: string): boolean {
-  return formatByName(path) !== undefined
-}
-
 async function loadText(
   text: string,
   path: string,
-  options: LoadOptions & KnownFormat,
+  options: LoadOptions & { readonly reader: Reader },
 ): Promise<LoadedCase> {
-  if (options.format === 'sql')
-    return isTitled(text) ? loadTitled(text, path) : loadScript(text, path, options)
-  return options.format === 'test'
-    ? loadSqlLogicTest(text, path, options)
-    : loadRecords(text, path, options)
-}
-
-interface KnownFormat {
-  readonly format: InputFormat
+  const { reader } = options
+  switch (reader.format) {
+    case 'case':
+      return readTitled(text, path)
+    case 'sql':
+      return loadScript(text, path, options)
+    case 'test':
+      return loadSqlLogicTest(text, path, options)
+    default:
+      return loadRecords(text, path, { ...options, reader })
+  }
 }
 
 function loadBlob(word: string): LoadedCase {
   const found = decodeBlob(word)
   return { case: found, found: statementsOf(found.plan).length, skipped: [] }
-}
-
-function loadTitled(text: string, path: string): LoadedCase {
-  const { case: found, skipped, lines } = readTitled(text, path)
-  return { case: found, found: foundIn(found.plan, skipped), skipped, lines }
 }
 
 /** The parser of PostgreSQL's SQL takes a moment to start, so only what needs it loads it. */
@@ -131,7 +134,7 @@ async function loadScript(
 ): Promise<LoadedCase> {
   const { convertScript } = await import('./stream/script-steps.js')
   const { plan, ...read } = convertScript(withSchema(text, path), path, fromDatabase)
-  return { case: { header: {}, plan }, found: foundIn(plan, read.skipped), ...read }
+  return { case: { header: {}, plan }, ...read }
 }
 
 /** `EXPORT DATABASE` writes a folder, in which load.sql fills the tables of schema.sql from the files beside it. */
@@ -139,10 +142,6 @@ function withSchema(text: string, path: string): string {
   if (basename(path) !== 'load.sql' || !existsSync(join(dirname(path), 'schema.sql'))) return text
   const copy = /^COPY (.*?) FROM '(?:[^'\n]*[\\/])?([^'\\/\n]+\.csv)'/gm
   return `\\i schema.sql ${text.replaceAll(copy, "\\copy $1 from '$2'")}`
-}
-
-function foundIn(plan: Plan, skipped: readonly SkippedInput[]): number {
-  return skipped.reduce((sum, { count }) => sum + count, statementsOf(plan).length)
 }
 
 function loadSqlLogicTest(text: string, path: string, options: LoadOptions): LoadedCase {
@@ -161,46 +160,27 @@ function loadSqlLogicTest(text: string, path: string, options: LoadOptions): Loa
 async function loadRecords(
   text: string,
   path: string,
-  options: LoadOptions & KnownFormat,
+  options: LoadOptions & { readonly reader: LogFormatReader },
 ): Promise<LoadedCase> {
   const { convertRecords } = await import('./trace/trace.js')
   const skips = new SkipCount()
-  const logged = asLogged(text, { ...options, skips })
-  const reader = recordReader(path, logged, { ...options, skips })
-  reader.read(logged)
-  const records = reader.take(true)
+  const head = text.slice(0, HEAD_LENGTH)
+  const log = await openRecords(options.reader, { ...options, path, head, skips })
+  const records = log.read(text, true)
+  const found = countRecords(records) + skips.total
   const choice = new DatabaseChoice(path, options.fromDatabase)
   choice.count(records)
-  const selected = choice.select(records, skips)
-  const unread = skips.total
-  const isPostgres = options.format !== 'trace'
-  const { plan, lines, statements, skipped, remarks } = convertRecords(selected, {
+  const isPostgres = options.reader.isPostgres(head)
+  const { plan, lines, sources, skipped, remarks } = convertRecords(choice.select(records, skips), {
     skips,
     isPostgres,
   })
   return {
     case: { header: {}, plan },
-    found: statements + unread,
+    found,
     skipped,
     lines,
-    remarks: [...(reader.hasOneSession ? [ONE_SESSION] : []), ...choice.remarks(), ...remarks],
-  }
-}
-
-const OTHER_ENCODING = 'Save it as UTF-8, or name its encoding: --encoding windows-1252'
-
-async function readText(path: string, { encoding }: LoadOptions): Promise<string> {
-  const bytes = await readInput(path)
-  return decodeText(bytes, caseName(path), { encoding, next: OTHER_ENCODING })
-}
-
-async function readInput(path: string): Promise<Uint8Array> {
-  try {
-    if (!isStandardInput(path)) return readBytes(path, TEXT_LENGTH_MAX)
-    const input = path === '-' ? process.stdin : createReadStream(path)
-    return await collectBytes(input, caseName(path), TEXT_LENGTH_MAX)
-  } catch (error) {
-    if (error instanceof UsageError) throw error
-    throw new UsageError(`${path}: ${whyUnreadable(error)}.`, 'Name a readable file.')
+    sources,
+    remarks: [...log.remarks(), ...choice.remarks(), ...remarks],
   }
 }

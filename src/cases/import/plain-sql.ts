@@ -1,4 +1,4 @@
-import type { Step } from '../../model/plan.js'
+import { type Step, statementsOf } from '../../model/plan.js'
 import { parseCaseWithLines } from '../case-file.js'
 import { SkipCount } from './skips.js'
 
@@ -14,20 +14,27 @@ export function readTitled(text: string, fileName: string) {
   const skips = new SkipCount()
   const { case: read, lines } = parseCaseWithLines(text, fileName)
   const kept = read.plan.steps.flatMap((step, index) =>
-    withoutShellLines(step, skips).map((one) => ({ step: one, line: lines[index] ?? 1 })),
+    withoutShellLines(step, lines[index] ?? 1, skips).map((one) => ({
+      step: one,
+      line: lines[index] ?? 1,
+    })),
   )
   const plan = { ...read.plan, steps: kept.map(({ step }) => step) }
-  const found = { header: read.header, plan }
-  return { case: found, lines: kept.map(({ line }) => line), skipped: skips.list() }
+  return {
+    case: { header: read.header, plan },
+    found: statementsOf(plan).length + skips.total,
+    lines: kept.map(({ line }) => line),
+    skipped: skips.list(),
+  }
 }
 
 const SHELL_LINE = /^[.\\][A-Za-z?!][^\n]*(?:\n\s*|$)/
 
-function withoutShellLines(step: Step, skips: SkipCount): readonly Step[] {
+function withoutShellLines(step: Step, firstLine: number, skips: SkipCount): readonly Step[] {
   if (step.kind !== 'statement') return [step]
   let { sql } = step.statement
   for (let line = SHELL_LINE.exec(sql); line; line = SHELL_LINE.exec(sql)) {
-    skips.add('is a command of a shell', line[0])
+    skips.add('is a command of a shell', line[0], { line: firstLine })
     sql = sql.slice(line[0].length)
   }
   return sql === '' ? [] : [{ ...step, statement: { ...step.statement, sql } }]

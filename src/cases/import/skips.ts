@@ -1,57 +1,54 @@
 import { clipLine } from '../../model/clip.js'
+import { type InputUnit, PLACES_MAX, type SourcePlace } from '../../model/input.js'
 import { withoutSecrets } from '../../sql/secrets.js'
 
 export interface SkippedInput {
   readonly reason: string
+  readonly unit: InputUnit
   readonly count: number
   readonly examples: readonly string[]
+  readonly places: readonly SourcePlace[]
 }
 
 const EXAMPLES_MAX = 3
 const EXAMPLE_LENGTH_MAX = 120
-const PLACES_NAMED_MAX = 5
 
-interface Skipped {
+interface Skipped extends SkippedInput {
   count: number
-  readonly examples: Set<string>
-  readonly places: Set<string>
+  readonly examples: string[]
+  readonly places: SourcePlace[]
 }
 
-/** Counts skipped texts by reason. It keeps only a few of them: a large log has millions. */
+/** Records the input that a reader skips, by reason. */
 export class SkipCount {
-  private readonly byReason = new Map<string, Skipped>()
+  /** The number of skipped statements. */
+  total = 0
+  private readonly groups = new Map<string, Skipped>()
 
-  /** `place`: the line to name in the report, for what somebody may want to change. */
-  add(reason: string, text: string, place?: string): void {
-    const known = this.byReason.get(reason) ?? { count: 0, examples: new Set(), places: new Set() }
-    this.byReason.set(reason, known)
-    known.count += 1
-    if (known.examples.size < EXAMPLES_MAX) known.examples.add(inBrief(text))
-    if (place !== undefined && known.places.size <= PLACES_NAMED_MAX) known.places.add(place)
+  add(reason: string, text: string, place: SourcePlace & { readonly unit?: InputUnit }): void {
+    const { line, file, unit = 'statement' } = place
+    const key = `${unit} ${reason}`
+    const group = this.groups.get(key) ?? { reason, unit, count: 0, examples: [], places: [] }
+    this.groups.set(key, group)
+    group.count += 1
+    if (unit === 'statement') this.total += 1
+    if (group.places.length < PLACES_MAX) group.places.push({ line, file })
+    if (group.examples.length >= EXAMPLES_MAX) return
+    const example = clipLine(withoutSecrets(text), EXAMPLE_LENGTH_MAX)
+    if (!group.examples.includes(example)) group.examples.push(example)
+  }
+
+  /** Records what translation removed from one statement. The statement counts once, and only if nothing of it runs. */
+  addRemoved(
+    reasons: readonly string[],
+    text: string,
+    place: SourcePlace & { readonly runs: boolean },
+  ): void {
+    for (const [index, reason] of reasons.entries())
+      this.add(reason, text, { ...place, unit: place.runs || index > 0 ? 'clause' : 'statement' })
   }
 
   list(): readonly SkippedInput[] {
-    return [...this.byReason]
-      .map(([reason, { count, examples, places }]) => ({
-        reason: `${reason}${inWords([...places])}`,
-        count,
-        examples: [...examples],
-      }))
-      .toSorted((a, b) => b.count - a.count)
+    return [...this.groups.values()].toSorted((a, b) => b.count - a.count)
   }
-
-  get total(): number {
-    return [...this.byReason.values()].reduce((sum, { count }) => sum + count, 0)
-  }
-}
-
-function inWords(places: readonly string[]): string {
-  if (places.length === 0) return ''
-  const rest = places.length > PLACES_NAMED_MAX ? ', ...' : ''
-  const named = places.slice(0, PLACES_NAMED_MAX).join(', ')
-  return ` (line${places.length > 1 ? 's' : ''} ${named}${rest})`
-}
-
-function inBrief(text: string): string {
-  return clipLine(withoutSecrets(text), EXAMPLE_LENGTH_MAX)
 }

@@ -48,6 +48,16 @@ export class Redactor {
           skipped: event.skipped?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
           clients: event.clients?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
         }
+      case 'input-accounted':
+        return {
+          ...event,
+          groups: event.groups.map((group) => ({
+            ...group,
+            reason:
+              group.status === 'failed' ? WITHHELD : withoutQuoted(withoutMessage(group.reason)),
+          })),
+          firstFailure: event.firstFailure && { ...event.firstFailure, sql: '', error: WITHHELD },
+        }
       case 'claim':
         return withoutReason(event)
       case 'clients-waited':

@@ -23,6 +23,8 @@ import {
   type Trial,
   tryPlan,
 } from '../../trial/trial.js'
+import type { InputLedger } from '../input/input-ledger.js'
+import { StepResults } from '../input/step-results.js'
 import { BothSides, endOfStretch } from './both-sides.js'
 import { EarlierSteps, evidenceOf, lengthOf } from './earlier-steps.js'
 import type { FileLog } from './file-log.js'
@@ -45,6 +47,7 @@ export interface WindowsPlace {
   readonly known: KnownDifferences
   readonly log: FileLog
   readonly totals: Totals
+  readonly ledger: InputLedger
   readonly windowSteps?: number
   readonly tell: (progress: WindowsProgress) => void
   readonly remark: (text: string) => void
@@ -74,16 +77,28 @@ export async function replayWindows(
     sides: { ...place.sides },
   })
   try {
-    let rest: StepsPart = { steps: [], lines: [], sessions: [], share: 0 }
+    let rest: StepsPart = { steps: [], lines: [], sources: [], sessions: [], share: 0 }
     const replay = async (count: number) => {
       const done = await run.window({ ...rest, steps: rest.steps.slice(0, count) })
+      for (const [index, step] of rest.steps.slice(0, done).entries())
+        place.ledger.addStep(step, rest.sources[index], run.results.get(step))
       const line = rest.lines[done - 1] ?? 0
-      rest = { ...rest, steps: rest.steps.slice(done), lines: rest.lines.slice(done) }
+      rest = {
+        ...rest,
+        steps: rest.steps.slice(done),
+        lines: rest.lines.slice(done),
+        sources: rest.sources.slice(done),
+      }
       const { statements } = totals
       place.tell({ statements, share: rest.share, line, findings: log.shown.size })
     }
-    for await (const { steps, lines, ...part } of parts) {
-      rest = { ...part, steps: [...rest.steps, ...steps], lines: [...rest.lines, ...lines] }
+    for await (const { steps, lines, sources, ...part } of parts) {
+      rest = {
+        ...part,
+        steps: [...rest.steps, ...steps],
+        lines: [...rest.lines, ...lines],
+        sources: [...rest.sources, ...sources],
+      }
       // A step that waits for the last one may be the first of the next part.
       for (let end = endOfWindow(rest.steps, windowSteps); end < rest.steps.length; ) {
         await replay(end)
@@ -109,6 +124,7 @@ function endOfWindow(steps: readonly Step[], windowSteps: number): number {
 }
 
 class LongReplay {
+  readonly results = new StepResults()
   private readonly findings: Findings
   private readonly earlier = new EarlierSteps()
   private readonly open = new Set<string>()
@@ -141,6 +157,7 @@ class LongReplay {
     )
     if (this.place.investigation.signal.aborted) throw new Interrupted()
     this.place.totals.addEvidence(evidence)
+    this.results.observe(evidence)
     await this.judge(this.withoutRefused(evidence))
     await this.settleSessions(evidence)
     return sent[evidence.plan.steps.length] ?? steps.length
@@ -164,15 +181,21 @@ class LongReplay {
     this.findings.reportAsSeen(trial, from, `${observed} ${this.whyNotAgain(evidence.plan)}`)
   }
 
+  private skip(step: Step, reason: string): void {
+    this.place.totals.skip(reason)
+    this.results.skip(step, reason)
+  }
+
   private sendable(plan: Plan): readonly number[] {
     const { known, totals } = this.place
     const { kept, notSent } = known.withoutKnownReads(plan)
     for (const { because, count } of skippedAsKnown(notSent)) totals.skip(because, count)
+    if (notSent.length > 0) this.results.skipKnown(plan, known)
     if (this.refused.size === 0) return kept
     return kept.filter((index) => {
       const step = plan.steps[index]
       const isRefused = step?.kind === 'statement' && this.refused.has(skeleton(step.statement.sql))
-      if (isRefused) totals.skip('one side does not have it')
+      if (isRefused) this.skip(step, 'one side does not have it')
       return !isRefused
     })
   }
@@ -184,7 +207,7 @@ class LongReplay {
       const because = leftOutAt(window, index, this.place.sides.profile)
       if (because === undefined || step.kind !== 'statement') return true
       this.refused.add(skeleton(step.statement.sql))
-      this.place.totals.skip(because)
+      this.skip(step, because)
       return false
     })
     return steps.length === plan.steps.length ? window : evidenceOf(window, { ...plan, steps })

@@ -1,5 +1,6 @@
-import { dirname } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { tooLong } from '../../../files/stream-text.js'
+import type { SourcePlace } from '../../../model/input.js'
 import { TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import type { CopyData } from '../../../model/statement.js'
 import { wordTable } from '../../../model/word-table.js'
@@ -18,13 +19,25 @@ import {
 import { readDirective } from '../../directives.js'
 import { LineCounter } from '../../line-counter.js'
 import { type Manner, type Place, type PlanBuilder, readBatch } from '../../plan-builder.js'
+import { MigrationSections } from '../migrations/sections.js'
 import type { SkipCount } from '../skips.js'
 import { knownWords, readArguments } from './arguments.js'
 import { Conditions } from './conditions.js'
 import { readCopyCommand } from './copy-command.js'
 import { IncludedFiles, type IncludePlaces, NOT_THERE, utf8Text } from './included-files.js'
+import { isPgbenchScript, Pgbench } from './pgbench.js'
 import { SemicolonRule } from './semicolons.js'
+import { Transcript } from './transcript.js'
 import { type Substitute, Variables } from './variables.js'
+
+export interface ScriptFile {
+  readonly path: string
+  /** The start of its text. */
+  readonly head: string
+  /** The migration folder, if the file is only a part of its case. */
+  readonly caseName?: string
+  readonly isDownMigration?: boolean
+}
 
 interface Source {
   readonly name: string
@@ -61,6 +74,7 @@ const SENDING = wordTable<Manner>({
   g: {},
   gx: {},
   gset: {},
+  aset: {},
   gexec: {},
   crosstabview: {},
   watch: {},
@@ -87,13 +101,40 @@ export class ScriptReader {
   /** The one to which psql connects if nobody names another. */
   private database = 'postgres'
 
+  private readonly mainFile: string
+  private readonly transcript: Transcript
+  private readonly sections: MigrationSections
+  private readonly pgbench: Pgbench | undefined
+
   constructor(
-    private readonly mainFile: string,
+    private readonly file: ScriptFile,
     private readonly plan: PlanBuilder,
     private readonly skips: SkipCount,
   ) {
-    this.including = [mainFile]
-    this.includes = new IncludedFiles(mainFile)
+    const { path, head, isDownMigration = false } = file
+    this.mainFile = path
+    this.including = [path]
+    this.includes = new IncludedFiles(path)
+    this.transcript = new Transcript(head)
+    this.sections = new MigrationSections(isDownMigration)
+    this.pgbench = isPgbenchScript(head) ? new Pgbench(this.variables) : undefined
+  }
+
+  remarks(): readonly string[] {
+    return this.pgbench
+      ? ['this pgbench script runs once, with one fixed value for each variable']
+      : []
+  }
+
+  /** The position to report. An included file is named by the same kind of path as the script. */
+  locate({ file, line }: Place): SourcePlace {
+    const folder = dirname(this.mainFile)
+    const isCase = file === (this.file.caseName ?? this.mainFile)
+    return { line, file: isCase ? undefined : join(folder, relative(folder, file)) }
+  }
+
+  private explainSkip(): string | undefined {
+    return this.sections.isDown ? 'is part of a down migration' : this.conditions.leftOut()
   }
 
   /** Reads the next whole lines. The rows of a long COPY come in parts, each with a statement of its own. */
@@ -113,14 +154,39 @@ export class ScriptReader {
       const isRead = this.copying ? this.data(source, this.copying) : this.token(source)
       if (!isRead) return
     }
-    if (!source.isWhole) return
+    if (source.isWhole) this.endStatement(source)
+  }
+
+  private endStatement(source: Source): void {
     this.take(source, source.at)
     if (this.isBegun()) this.send(source)
   }
 
+  /** Skips a prompt, a fence or a line of output. False if there is none here. */
+  private skipDecoration(source: Source): boolean {
+    const { text, at } = source
+    const found = source.mainLine === undefined && this.transcript.match(text, at, this.isBegun())
+    if (!found) return false
+    if (found.kind === 'continuation') this.take(source, at)
+    else this.endStatement(source)
+    if (found.kind === 'output')
+      this.skips.add('is output or prose, not SQL', '', {
+        ...this.locate(this.placeAt(source, at)),
+        unit: 'line',
+      })
+    source.at += found.length
+    source.taken = source.at
+    return true
+  }
+
   /** Reads the next token. False if more text may change what it is. */
   private token(source: Source): boolean {
+    if (this.skipDecoration(source)) return true
     const token = tokenAt(source.text, source.at)
+    if (token.kind === 'comment' && this.sections.isMarker(token.text)) {
+      this.endStatement(source)
+      this.sections.follow(token.text)
+    }
     const end = token.start + token.text.length
     if (token.kind === 'unterminated' && !source.isWhole) return false
     if (!isSignificant(token)) return this.between(source, token)
@@ -142,6 +208,12 @@ export class ScriptReader {
     }
     this.begin(source, token.start)
     this.buffer.semicolons.next(token)
+    if (token.kind !== 'string') return
+    const text = this.pgbench?.substitute(token.text) ?? this.transcript.removePrompts(token.text)
+    if (text === token.text) return
+    this.take(source, token.start)
+    this.buffer.sql += text
+    source.taken = end
   }
 
   private isBegun(): boolean {
@@ -163,7 +235,7 @@ export class ScriptReader {
       source.at = token.start
       return false
     }
-    const isLeftOut = token.kind !== 'comment' || this.conditions.leftOut() !== undefined
+    const isLeftOut = token.kind !== 'comment' || this.explainSkip() !== undefined
     const placeAt = (offset: number) => this.placeAt(source, offset)
     const end = isLeftOut ? batch?.end : this.plan.directive(text, token, placeAt)
     source.at = end ?? source.at
@@ -184,7 +256,7 @@ export class ScriptReader {
 
   private variable(source: Source): boolean {
     const found = this.variables.at(source.text, source.at)
-    if (!found || this.conditions.leftOut() !== undefined) return false
+    if (!found || this.explainSkip() !== undefined) return false
     this.begin(source, source.at)
     this.take(source, source.at)
     if ('because' in found) this.buffer.because ??= found.because
@@ -214,18 +286,27 @@ export class ScriptReader {
     const name = /\\([^\s\\]*)/y
     name.lastIndex = at
     const word = name.exec(text)?.[1] ?? ''
+    if (this.pgbench?.handles(word)) {
+      const { expression, end } = this.pgbench.readLine(text, name.lastIndex)
+      source.at = end
+      source.taken = end
+      if (CONDITIONS.has(word)) this.conditions.follow(word, this.pgbench.test(expression))
+      else if (this.explainSkip() === undefined) this.pgbench.assign(word, expression)
+      return
+    }
     if (WHOLE_LINE.has(word)) {
       const line = this.restOfLine(source)
-      if (this.conditions.leftOut() !== undefined) return
-      if (word === 'copy') this.copy(line.slice(word.length + 1), this.placeAt(source, at))
-      else this.leaveCommand(line)
+      const reason = this.explainSkip()
+      if (reason !== undefined) this.leave(reason, line, this.placeAt(source, at))
+      else if (word === 'copy') this.copy(line.slice(word.length + 1), this.placeAt(source, at))
+      else this.leaveCommand(line, this.placeAt(source, at))
       return
     }
     const { words, end } = readArguments(text, at + 1 + word.length, this.variables)
     source.at = end
     source.taken = end
     if (CONDITIONS.has(word)) this.conditions.follow(word, words[0])
-    else if (this.conditions.leftOut() === undefined)
+    else if (this.explainSkip() === undefined)
       this.obey(
         { word, words, written: text.slice(at, end), place: this.placeAt(source, at) },
         source,
@@ -237,7 +318,7 @@ export class ScriptReader {
     if (SENDING[word]) this.sendBy(word, words, source)
     else if (INCLUDES.has(word)) this.include(command)
     else if (word === 'c' || word === 'connect') this.connect(words)
-    else if (!this.setBy(word, words)) this.leaveCommand(written)
+    else if (!this.setBy(word, words)) this.leaveCommand(written, command.place)
   }
 
   /** `\connect shop`: a connection string names the database, too, and `-` stands for the one before. */
@@ -269,8 +350,8 @@ export class ScriptReader {
     const place = this.placeAt(source, source.at)
     const written = this.restOfLine(source)
     const [, name] = /^\.read\s+(['"]?.*?['"]?)\s*;?\s*$/i.exec(written) ?? []
-    const isRead = name !== undefined && this.conditions.leftOut() === undefined
-    if (!isRead) this.leaveCommand(written)
+    const isRead = name !== undefined && this.explainSkip() === undefined
+    if (!isRead) this.leaveCommand(written, place)
     else
       this.include({
         word: 'i',
@@ -332,7 +413,7 @@ export class ScriptReader {
     const { sql, place, because } = this.buffer
     if (!place) return
     this.send(source, SENDING[word])
-    if (word === 'gset' && because === undefined) {
+    if (/^[ga]set$/.test(word) && because === undefined) {
       const [prefix] = words
       this.variables.setByQuery(sql, prefix && 'text' in prefix ? prefix.text : '')
     }
@@ -344,7 +425,8 @@ export class ScriptReader {
     const { bound, buffer } = this
     const { place = this.placeAt(source, source.at), because, semicolons } = buffer
     const sql = bound ? withValues(buffer.sql, bound) : buffer.sql
-    const reason = this.conditions.leftOut() ?? because
+    this.sections.followStatement(sql)
+    const reason = this.explainSkip() ?? because
     const manner: Manner = bound ? { ...how, delivery: 'extended' } : how
     this.buffer = emptyBuffer()
     this.bound = undefined
@@ -402,12 +484,12 @@ export class ScriptReader {
     return !isCut
   }
 
-  private leaveCommand(text: string): void {
-    this.skips.add('is a command of a shell', text)
+  private leaveCommand(text: string, place: Place): void {
+    this.leave('is a command of a shell', text, place)
   }
 
-  private leave(because: string, text: string, { file, line }: Place): void {
-    this.skips.add(because, text, file === this.mainFile ? `${line}` : `${line} of ${file}`)
+  private leave(because: string, text: string, place: Place): void {
+    this.skips.add(because, text, this.locate(place))
   }
 
   private restOfLine(source: Source): string {

@@ -22,12 +22,17 @@ export interface LogEntry {
   readonly query: string
 }
 
+export interface ForeignLine {
+  readonly line: number
+  readonly text: string
+}
+
 export interface LogEntries {
   readonly entries: readonly LogEntry[]
   /** Whether the last entry is incomplete, as in a copy of a log that is still being written. */
   readonly isTorn: boolean
   /** Lines that PostgreSQL did not write, such as the output of an archive command. */
-  readonly foreign?: readonly string[]
+  readonly foreign?: readonly ForeignLine[]
   readonly hasOneSession?: boolean
 }
 
@@ -42,6 +47,10 @@ export interface LogPlace {
 export function logBegin(): LogPlace {
   return { linesBefore: 0, clock: new LogClock(), sessions: new ProcessSessions() }
 }
+
+/** The start of a csvlog record: a time, then more fields than a prefix of a log on stderr has. */
+export const CSVLOG =
+  /^"?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:[.,]\d+)?(?: ?[^\s",;]+)?"?([,;\t])(?:[^\n]*?\1){8}/m
 
 /** The number of columns in PostgreSQL up to 12, in 13 (which added the backend type), and from 14 on (two more). */
 const COLUMN_COUNTS = [23, 24, 26]
@@ -103,7 +112,7 @@ function checkRecord(
   if (!isKnown) {
     throw new UsageError(
       `${place}: this record has ${fields.length} columns.`,
-      `A csvlog of PostgreSQL has ${COLUMN_COUNTS.join(', ')} columns, and no heading.`,
+      `A csvlog of PostgreSQL has ${COLUMN_COUNTS.join(', ')} columns. An export of duckdb_logs needs its header row.`,
     )
   }
   if (isSaved && fields.some(({ length }) => length === CELL_LENGTH_MAX)) {
@@ -164,9 +173,9 @@ export function readJsonLog(
   return { entries, isTorn: false }
 }
 
-type Fields = Readonly<Record<string, unknown>>
+export type Fields = Readonly<Record<string, unknown>>
 
-function objectIn(line: string): Fields | undefined {
+export function objectIn(line: string): Fields | undefined {
   try {
     const value = parseJson(line)
     const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)

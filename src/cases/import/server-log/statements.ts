@@ -10,6 +10,7 @@ import { type LogEntries, type LogEntry, type LogPlace, logBegin } from './entri
 import { readMessage, severityOf } from './message.js'
 import { withoutOverlaps } from './overlaps.js'
 import { inlined, longestWhole, mayBeCut, readParameters } from './parameters.js'
+import { AuditEntries } from './pgaudit.js'
 import { endsTransaction, HEAD_LENGTH, markWaits } from './waits.js'
 
 export interface LogFormat {
@@ -38,6 +39,7 @@ const REMEMBERED_MAX = 200
 export class LogReader implements RecordReader {
   readonly endOf: RecordEnd
   hasOneSession = true
+  private readonly audit: AuditEntries
   private place = logBegin()
   private texts: Sent[] = []
   private readonly last = new Map<string, Sent>()
@@ -54,6 +56,7 @@ export class LogReader implements RecordReader {
     private readonly skips: SkipCount,
   ) {
     this.endOf = format.endOf
+    this.audit = new AuditEntries(skips)
   }
 
   read(text: string): void {
@@ -65,12 +68,14 @@ export class LogReader implements RecordReader {
     this.settledMs = this.lastMs
     this.entries = entries
     this.longestBytes = undefined
-    for (const entry of entries) this.add(entry)
-    if (isTorn) this.skips.add('is cut off at the end of the log', '')
-    for (const line of foreign) this.skips.add('is a line that PostgreSQL did not write', line)
+    for (const entry of entries) this.add(this.audit.convert(entry))
+    if (isTorn) this.skips.add('is cut off at the end of the log', '', { line: linesBefore + 1 })
+    for (const { line, text } of foreign)
+      this.skips.add('is a line that PostgreSQL did not write', text, { line, unit: 'line' })
   }
 
-  private add(entry: LogEntry): void {
+  private add(entry: LogEntry | undefined): void {
+    if (!entry) return
     this.lastMs = entry.timeMs ?? this.lastMs
     const severity = severityOf(entry.severity, entry.sqlstate)
     if (severity === 'log') this.readLogged(entry)
@@ -117,11 +122,16 @@ export class LogReader implements RecordReader {
 
   private readLogged(entry: LogEntry): void {
     const message = readMessage(entry.message)
-    if (message === undefined) return
+    if (message === undefined) {
+      if (/\bQuery Text"?: /.test(entry.message))
+        this.skips.add('is a plan from auto_explain', '', { line: entry.line, unit: 'line' })
+      return
+    }
     const { what, sql, durationMs } = message
     if (what === undefined) this.ended(entry)
-    else if (what === 'fastpath') this.skips.add('calls a function without SQL', sql)
-    else if (what === 'fetch') this.skips.add('fetches more rows of what was asked before', sql)
+    else if (what === 'fastpath') this.skips.add('calls a function without SQL', sql, entry)
+    else if (what === 'fetch')
+      this.skips.add('fetches more rows of what was asked before', sql, entry)
     else this.push(entry, sql, { durationMs, delivery: DELIVERED_BY[what] })
   }
 
@@ -137,7 +147,8 @@ export class LogReader implements RecordReader {
   private failed(entry: LogEntry): void {
     const failed = classOfSqlstate(entry.sqlstate)
     const before = this.last.get(entry.session)?.record
-    const isSame = before?.logged === entry.query && before.failed === undefined
+    const isSame =
+      before?.failed === undefined && [before?.logged, `${before?.logged};`].includes(entry.query)
     if (isSame) this.ended(entry, failed)
     else this.push(entry, entry.query, { durationMs: undefined, delivery: 'simple', failed })
   }
@@ -145,7 +156,7 @@ export class LogReader implements RecordReader {
   private push(entry: LogEntry, logged: string, how: Sending): void {
     const sql = this.withValues(entry, logged)
     if (sql === undefined) {
-      this.skips.add('has parameters whose values are not in the log', logged)
+      this.skips.add('has parameters whose values are not in the log', logged, entry)
       return
     }
     const { line, session, database, timeMs } = entry

@@ -1,10 +1,15 @@
 import { UsageError } from '../../../model/errors.js'
-import { type LogEntries, type LogEntry, type LogPlace, logBegin } from './entries.js'
+import { splitStatements } from '../../../sql/split.js'
+import { Source } from '../postgres/source.js'
+import {
+  type ForeignLine,
+  type LogEntries,
+  type LogEntry,
+  type LogPlace,
+  logBegin,
+} from './entries.js'
 import { lineReader, type PrefixedLine, usualPrefix } from './line-prefix.js'
-import { type Label, labelOf, sqlstateOfMessage } from './message.js'
-
-export const ONE_SESSION =
-  'the log does not tell one session from another, so all statements run in one: a prefix with %p or %c does'
+import { type Label, labelOf, readMessage, sqlstateOfMessage } from './message.js'
 
 /** Each line of an entry begins with `log_line_prefix`; a text of several lines goes on behind a tab. */
 export function readStderrLog(
@@ -17,18 +22,19 @@ export function readStderrLog(
   const used = prefix ?? place.usualPrefix ?? usualPrefix(lines)
   const reader = new EntryReader(place, prefix === undefined)
   const read = lineReader(used ?? '')
-  const foreign: string[] = []
-  for (const [index, line] of lines.entries()) {
-    // An editor may have taken the tab away at which a text has an empty line.
-    const isEmptied = line === '' && CONTINUED.test(lines[index + 1] ?? '')
-    if (isEmptied || CONTINUED.test(line)) reader.goOn(line.replace(CONTINUED, ''))
-    else if (line !== '' && !reader.begin(read(line), place.linesBefore + index + 1))
-      foreign.push(line)
+  const { foreign } = reader
+  for (const [index, text] of lines.entries()) {
+    const line = place.linesBefore + index + 1
+    // An editor may have removed the tab from an empty line of a statement.
+    const isEmptied = text === '' && CONTINUED.test(lines[index + 1] ?? '')
+    if (isEmptied || CONTINUED.test(text)) reader.append({ line, text })
+    else if (text !== '' && !reader.begin(read(text), line)) foreign.push({ line, text })
   }
+  reader.close()
   if (used === undefined || !reader.hasBegun) throw notRecognized(fileName, prefix)
   const tail = lines.at(-1)
   // A copy of a log that is still written to may end inside of a prefix.
-  const isTorn = tail !== '' && foreign.at(-1) === tail && /^\W{0,2}\d/.test(tail ?? '')
+  const isTorn = tail !== '' && foreign.at(-1)?.text === tail && /^\W{0,2}\d/.test(tail ?? '')
   const others = isTorn ? foreign.slice(0, -1) : foreign
   return { entries: reader.entries(), isTorn, foreign: others, hasOneSession: reader.hasOneSession }
 }
@@ -47,11 +53,18 @@ function notRecognized(fileName: string, prefix: string | undefined): UsageError
 /** What continues an entry begins with a tab, which is eight spaces in a text that was copied from a terminal. */
 const CONTINUED = /^(?:\t| {1,8})/
 
+/** `log_error_verbosity = verbose` puts the SQLSTATE before each message. */
+const VERBOSE_CODE = /^(?:\d[\dA-Z]|P0|XX)[\dA-Z]{3}: /
+
 type Draft = { -readonly [K in keyof LogEntry]: LogEntry[K] }
 
 /** Joins the lines of each entry. Entries of several sessions may be mixed. */
 class EntryReader {
+  readonly foreign: ForeignLine[] = []
   hasBegun = false
+  /** Indented lines belong to whichever program wrote the last unindented one. */
+  private isInEntry = false
+  private indented: ForeignLine[] = []
   hasOneSession = true
   private readonly drafts: Draft[] = []
   private readonly lastOf = new Map<string, Draft>()
@@ -65,6 +78,8 @@ class EntryReader {
   /** Reads a line with a label. False for a line that PostgreSQL did not write. */
   begin(read: PrefixedLine | undefined, line: number): boolean {
     const meaning = read && labelOf(read.label)
+    this.close()
+    this.isInEntry = meaning !== undefined
     if (!meaning) return false
     this.hasBegun = true
     this.hasOneSession &&= read.session === ''
@@ -83,12 +98,32 @@ class EntryReader {
     const draft = this.lastOf.get(session)
     const name = NAMES[meaning]
     this.open = draft && name && { draft, name }
-    if (this.open) this.open.draft[this.open.name] = read.text
+    if (this.open)
+      this.open.draft[this.open.name] =
+        name === 'message' ? read.text.replace(VERBOSE_CODE, '') : read.text
     return true
   }
 
-  goOn(text: string): void {
-    if (this.open) this.open.draft[this.open.name] += `\n${text}`
+  append(line: ForeignLine): void {
+    if (this.isInEntry) this.indented.push(line)
+    else if (line.text.trim() !== '') this.foreign.push(line)
+  }
+
+  /** Adds the indented lines to the open entry. */
+  close(): void {
+    const { open, indented } = this
+    if (indented.length === 0) return
+    this.indented = []
+    if (!open) return
+    const { draft, name } = open
+    const join = (lines: readonly ForeignLine[]) =>
+      [draft[name], ...lines.map(({ text }) => text.replace(CONTINUED, ''))].join('\n')
+    // Spaces may be a tab that an editor replaced, or another program's output. The grammar decides.
+    const spaced = indented.findIndex(({ text }) => text.startsWith(' '))
+    const certain = indented.slice(0, spaced)
+    const isStray = spaced >= 0 && hasValidSql(join(certain)) && !hasValidSql(join(indented))
+    draft[name] = join(isStray ? certain : indented)
+    if (isStray) for (const line of indented.slice(spaced)) this.foreign.push(line)
   }
 
   entries(): readonly LogEntry[] {
@@ -97,6 +132,11 @@ class EntryReader {
         draft.sqlstate = sqlstateOfMessage(draft.message)
     return this.drafts
   }
+}
+
+function hasValidSql(message: string): boolean {
+  const statements = splitStatements(readMessage(message)?.sql ?? '')
+  return statements.length > 0 && statements.every(({ text }) => Source.read(text) !== undefined)
 }
 
 type TextName = 'message' | 'detail' | 'context' | 'query'

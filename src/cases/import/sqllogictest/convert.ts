@@ -1,4 +1,5 @@
 import { dirname } from 'node:path'
+import type { SourceStatement } from '../../../model/input.js'
 import type { Plan, Step } from '../../../model/plan.js'
 import { type Comparison, statement } from '../../../model/statement.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
@@ -87,12 +88,13 @@ export function convertSqlLogicTest(
     extensions: [...run.extensions],
     files: texts.some((sql) => touchesFiles(sql, repository)),
   }
-  const { plan, lines } = planOf(suited, file.dialect === 'sqlite')
+  const { plan, lines, sources } = planOf(suited, file.dialect === 'sqlite')
   const found = texts.length + skips.total
   return {
     case: { header: {}, plan },
     needs,
     lines,
+    sources,
     skipped: skips.list(),
     found,
     includes: files.paths,
@@ -104,10 +106,8 @@ function touchesFiles(sql: string, repository: string | undefined): boolean {
   return isInRepository || sql.includes('${dir:')
 }
 
-function planOf(
-  unrolled: readonly UnrolledStep[],
-  isSqlite: boolean,
-): { readonly plan: Plan; readonly lines: readonly number[] } {
+function planOf(unrolled: readonly UnrolledStep[], isSqlite: boolean) {
+  const sources = new Map<number, SourceStatement>()
   const steps: Step[] = []
   const lines: number[] = []
   const sessions = new Set<string>()
@@ -127,7 +127,8 @@ function planOf(
     if (step.kind !== 'statement') continue
     line = step.line
     const compare = aboutEndpoint(step.sql)
-    const { expect } = step
+    const { expect, mayFail } = step
+    sources.set(steps.length, { line, mayFail })
     send(session, withoutSemicolon(step.sql), {
       ...(compare && { compare }),
       ...(expect && { expect }),
@@ -136,7 +137,8 @@ function planOf(
   const texts = unrolled.flatMap((step) => (step.kind === 'statement' ? step.sql : []))
   for (const sql of puttingBack(texts)) send(LAST_SESSION, sql)
   const specs = [...sessions].map((name) => ({ name, node: 'any' }) as const)
-  return { plan: { sessions: specs, steps, features: [] }, lines }
+  const plan: Plan = { sessions: specs, steps, features: [] }
+  return { plan, lines, sources: steps.map((_, index) => sources.get(index)) }
 }
 
 /** A session of the file may be in a failed transaction. */
@@ -193,7 +195,7 @@ function suitedSteps(
       left === undefined ? suitedStatement(step.sql, repository) : { kind: 'skip', because: left }
     if (suited.kind === 'leave') left = suited.because
     if (suited.kind === 'send') kept.push({ ...step, sql: suited.sql })
-    else skips.add(suited.because, step.sql)
+    else skips.add(suited.because, step.sql, { line: step.line })
   }
   return kept
 }

@@ -3,7 +3,7 @@ const OWN_WORDS =
 
 /** Whether a file is in the dialect of sqllogictest-rs, which DataFusion, RisingWave and Databend use. */
 export function isRustDialect(text: string, fileName: string): boolean {
-  return /\.slt(?:\.part)?$/i.test(fileName) || OWN_WORDS.test(text)
+  return /\.slt(?:\.part)?(?:\.(?:gz|zstd?|zip))?$/i.test(fileName) || OWN_WORDS.test(text)
 }
 
 export function isRustHead(record: string, [first = '', second = '']: readonly string[]): boolean {

@@ -124,17 +124,19 @@ export class TestFile {
 
   private passOver(reason: string): undefined {
     const [word] = this.lineAt().split(/\s/)
-    if (reason !== '' && (word === 'statement' || word === 'query'))
-      this.shared.skips.add(reason, this.lineAt(this.at + 1))
+    if (reason !== '' && (word === 'statement' || word === 'query')) this.skipRecord(reason)
     while (this.at < this.lines.length && !endsText(this.lineAt())) this.at += 1
     // The result of a query may contain lines that begin with `#`.
     if (this.lineAt().startsWith('#') && word === 'query') this.block()
   }
 
+  private skipRecord(reason: string): void {
+    this.shared.skips.add(reason, this.lineAt(this.at + 1), { line: this.mainLine ?? this.at + 1 })
+  }
+
   private countRest(reason: string): void {
     for (; this.at < this.lines.length; this.at += 1)
-      if (/^(?:statement|query)\s/.test(this.lineAt()))
-        this.shared.skips.add(reason, this.lineAt(this.at + 1))
+      if (/^(?:statement|query)\s/.test(this.lineAt())) this.skipRecord(reason)
   }
 
   private obey(head: Head, turn: Turn): boolean {
@@ -167,7 +169,7 @@ export class TestFile {
         if (words[0] === 'unskip') this.skipLevel = Math.max(0, this.skipLevel - 1)
         return true
       case 'system':
-        skips.add('runs a program of the shell', this.text(line))
+        skips.add('runs a program of the shell', this.text(line), { line: this.mainLine ?? line })
         this.result(this.dialect === 'rust')
         return true
     }
@@ -196,7 +198,10 @@ export class TestFile {
     const result = this.result(isRust && first === 'error')
     const expect = first === 'error' ? classOfDuckDBError(result) : 'other'
     if (first === 'debug_skip') this.skipLevel += 1
-    const expected = expect === 'other' ? {} : { expect }
+    const expected = {
+      ...(expect !== 'other' && { expect }),
+      mayFail: first === 'error' || first === 'maybe',
+    }
     this.shared.run.statement({ line: this.mainLine ?? line, sql, connection, ...expected }, turn)
   }
 

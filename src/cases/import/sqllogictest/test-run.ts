@@ -12,6 +12,7 @@ export type UnrolledStep =
       readonly session: string
       readonly sql: string
       readonly line: number
+      readonly mayFail?: boolean
       readonly expect?: ErrorClass
     }
   | { readonly kind: 'open' | 'close'; readonly session: string }
@@ -118,7 +119,8 @@ export class TestRun {
     unzip: () => {
       throw new Left('unpacks a database file that an older DuckDB has written')
     },
-    sleep: (words) => this.skips.add('waits for a time', `sleep ${words.join(' ')}`),
+    sleep: (words, line) =>
+      this.skips.add('waits for a time', `sleep ${words.join(' ')}`, { line }),
     'hash-threshold': () => undefined,
     reset: () => undefined,
     tags: () => undefined,

@@ -1,31 +1,39 @@
 import { statSync } from 'node:fs'
 import { declaredEncoding } from '../../../files/decode-text.js'
-import { streamText } from '../../../files/stream-text.js'
+import { isFile, isZip } from '../../../files/file-tree.js'
+import { holdsAtLeast, streamText } from '../../../files/stream-text.js'
 import { UsageError } from '../../../model/errors.js'
+import type { SourceStatement } from '../../../model/input.js'
 import type { SessionSpec, Step } from '../../../model/plan.js'
 import { withoutFileSecrets, withPlaceholders } from '../../file-secrets.js'
 import { DatabaseChoice } from '../databases.js'
-import { formatByName } from '../format.js'
-import { isTitled } from '../plain-sql.js'
+import { chooseReader, isStandardInput } from '../format.js'
+import { readHead } from '../read-input.js'
 import { refuseUnsendable } from '../refuse-unsendable.js'
-import { ONE_SESSION } from '../server-log/stderr-log.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
-import { type StreamOptions, streamRecords } from './records.js'
+import { countRecords, openRecords, type StreamOptions } from './records.js'
 import type { ScriptSteps } from './script-steps.js'
 
 /** Files from this size on are read and replayed piece by piece. */
 export const STREAMED_FROM_BYTES = 16 * 1024 * 1024
 
-/** Whether a file can be read piece by piece: any but a case of goldeneye and a sqllogictest file. */
-export async function isStreamed(path: string, options: StreamOptions = {}): Promise<boolean> {
-  const format = formatByName(path)
-  if (format === 'sql') return isPlainScript(path, options)
-  return format !== undefined && format !== 'test'
+/** Whether a file is large and can be read piece by piece. Case files, sqllogictest files and zip archives cannot. */
+export async function isLargeFile(
+  path: string,
+  options: StreamOptions & { readonly fromBytes?: number } = {},
+): Promise<boolean> {
+  if (!isFile(path) || isZip(path) || isStandardInput(path)) return false
+  // If the file is unreadable, loading it reports the reason.
+  if (!(await holdsAtLeast(path, options.fromBytes ?? STREAMED_FROM_BYTES).catch(() => false)))
+    return false
+  const { format } = chooseReader(await readHead(path, options), path, options)
+  return format !== 'case' && format !== 'test'
 }
 
 export interface StepsPart {
   readonly steps: readonly Step[]
   readonly lines: readonly number[]
+  readonly sources: readonly (SourceStatement | undefined)[]
   readonly sessions: readonly SessionSpec[]
   /** How much of the file was read, from 0 to 1. */
   readonly share: number
@@ -39,6 +47,8 @@ export interface StreamWatch {
 
 export interface CaseStream {
   readonly statements: number
+  /** The number of input statements, including skipped ones. */
+  readonly found: number
   /** Sentences without a full stop about what the file does not tell, for the report. */
   remarks(): readonly string[]
   parts(): AsyncGenerator<StepsPart>
@@ -52,49 +62,56 @@ export async function openCaseStream(
   watch: Partial<StreamWatch> = {},
 ): Promise<CaseStream> {
   const { tell = () => undefined, see = () => undefined } = watch
-  if (formatByName(path) === 'sql') return openScriptStream(path, options, { tell, see })
+  const head = await readHead(path, options)
+  const format = chooseReader(head, path, options)
+  if (!('open' in format)) return openScriptStream(path, options, { tell, see })
   const { countByConnection, TraceConverter } = await import('../trace/trace.js')
   const { size } = statSync(path)
   const left = new Map<string, number>()
   const choice = new DatabaseChoice(path, options.fromDatabase)
-  let hasOneSession = false
+  const streamRecords = async function* (skips: SkipCount) {
+    const { read, remarks } = await openRecords(format, { ...options, path, head, skips })
+    for await (const { text, bytesRead } of streamText(path, options))
+      yield { records: read(text, false), bytesRead, remarks }
+    yield { records: read('', true), bytesRead: size, remarks }
+  }
+  const unread = new SkipCount()
+  let ofReader: readonly string[] = []
   let statements = 0
-  for await (const piece of streamRecords(path, options, new SkipCount())) {
+  for await (const piece of streamRecords(unread)) {
     countByConnection(piece.records, left)
     for (const { sql } of piece.records) withPlaceholders(sql, options.environment)
     choice.count(piece.records)
-    statements += piece.records.length
-    hasOneSession = piece.hasOneSession
+    statements += countRecords(piece.records)
+    ofReader = piece.remarks()
     tell(piece.bytesRead / size)
   }
-  const ofFile = [...(hasOneSession ? [ONE_SESSION] : []), ...choice.remarks()]
+  const ofFile = [...ofReader, ...choice.remarks()]
   const skips = new SkipCount()
-  const isPostgres = formatByName(path) !== 'trace'
+  const isPostgres = format.isPostgres(head)
   const converter = new TraceConverter(left, { skips, isPostgres })
   async function* parts(): AsyncGenerator<StepsPart> {
-    for await (const { records, bytesRead } of streamRecords(path, options, skips)) {
+    for await (const { records, bytesRead } of streamRecords(skips)) {
       for (const record of choice.select(records, skips)) converter.add(record)
-      const { steps, lines } = converter.take()
+      const { steps, lines, sources } = converter.take()
       const withoutSecrets = withoutFileSecrets(steps, options.environment)
       const { sessions } = converter
-      yield { steps: withoutSecrets, lines, sessions, share: bytesRead / size }
+      yield { steps: withoutSecrets, lines, sources, sessions, share: bytesRead / size }
     }
   }
   const remarks = () => [...ofFile, ...converter.remarks()]
-  return { statements, remarks, parts, skipped: () => skips.list() }
-}
-
-/** By so much of a file it is recognised as a dump or a case. */
-const HEAD_LENGTH = 64 * 1024
-
-/** Whether a file of SQL can be read piece by piece. One with the title of a case is read as a whole. */
-async function isPlainScript(path: string, options: StreamOptions): Promise<boolean> {
-  return !isTitled(await headOf(path, options))
+  return {
+    statements,
+    found: statements + unread.total,
+    remarks,
+    parts,
+    skipped: () => skips.list(),
+  }
 }
 
 /** Opens a large script or dump. Throws UsageError with the line, before any part is given. */
 async function openScriptStream(path: string, options: StreamOptions, { tell, see }: StreamWatch) {
-  const head = await headOf(path, options)
+  const head = await readHead(path, options)
   const { size } = statSync(path)
   const reader = await import('./script-steps.js')
   const { fromDatabase } = options
@@ -110,7 +127,7 @@ async function openScriptStream(path: string, options: StreamOptions, { tell, se
       refuseClients(steps, path)
       refuseUnsendable(read, path)
       const withoutSecrets = withoutFileSecrets(read.steps, options.environment)
-      return { lines: read.lines, steps: withoutSecrets, sessions: steps.sessions, share }
+      return { ...read, steps: withoutSecrets, sessions: steps.sessions, share }
     }
     for await (const { text, bytesRead } of streamText(path, { ...options, encoding })) {
       share = bytesRead / size
@@ -136,6 +153,7 @@ async function openScriptStream(path: string, options: StreamOptions, { tell, se
   })
   return {
     statements,
+    found: steps.found,
     remarks: () => steps.remarks(),
     parts: () => read(steps.choice),
     skipped: () => steps.skipped(),
@@ -148,13 +166,4 @@ function refuseClients({ clients }: ScriptSteps, path: string): void {
     `${path}: a file of this size cannot have \`-- @client\`.`,
     'Begin it with `-- goldeneye case 1`, so that it is read as a whole.',
   )
-}
-
-async function headOf(path: string, options: StreamOptions): Promise<string> {
-  const read = async (encoding: string | undefined) => {
-    for await (const { text } of streamText(path, { encoding, pieceLength: HEAD_LENGTH }))
-      return text
-    return ''
-  }
-  return read(options.encoding).catch(() => read('latin1'))
 }

@@ -1,9 +1,10 @@
+import type { SourcePlace } from '../../../model/input.js'
 import type { ClientSpec, SessionSpec, Step } from '../../../model/plan.js'
-import { PlanBuilder } from '../../plan-builder.js'
+import { type Place, PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
 import { detectOrigin } from '../postgres/origin.js'
 import { Translator } from '../postgres/translator.js'
-import { ScriptReader } from '../psql/script.js'
+import { type ScriptFile, ScriptReader } from '../psql/script.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
 
 interface ScriptOptions {
@@ -16,7 +17,9 @@ interface ScriptOptions {
 
 /** Turns a script into steps, as a whole or piece by piece. */
 export class ScriptSteps {
-  private readonly script: ScriptReader
+  /** The number of input statements so far, including skipped ones. */
+  found = 0
+  private script: ScriptReader
   private readonly translator: Translator
   private readonly skips = new SkipCount()
   private readonly plan = new PlanBuilder()
@@ -24,30 +27,51 @@ export class ScriptSteps {
   readonly choice: DatabaseChoice
   private readonly isCounted: boolean
 
-  constructor(path: string, { head, fromDatabase, choice }: ScriptOptions) {
+  constructor(
+    private readonly path: string,
+    { head, fromDatabase, choice }: ScriptOptions,
+  ) {
     const asked = /^\\c(?:onnect)?\s/m.test(head) ? fromDatabase : undefined
     this.choice = choice ?? new DatabaseChoice(path, asked)
     this.isCounted = choice !== undefined
-    this.script = new ScriptReader(path, this.plan, this.skips)
+    this.script = new ScriptReader({ path, head }, this.plan, this.skips)
     this.translator = new Translator(detectOrigin(head))
+  }
+
+  /** Continues with another file, in the same session and with the same tables. */
+  openFile(file: ScriptFile): void {
+    this.script = new ScriptReader({ ...file, caseName: this.path }, this.plan, this.skips)
   }
 
   /** Reads the next whole lines. Throws UsageError with the line. */
   read(text: string, isLast: boolean) {
     const { plan } = this
+    const skippedBefore = this.skips.total
     this.script.read(text, isLast)
+    this.found +=
+      this.skips.total -
+      skippedBefore +
+      plan.steps.filter(({ kind }) => kind === 'statement').length
     if (isLast) plan.end()
     const read = plan.steps.map((step, index) => {
-      const { mainLine: line = 1, database } = plan.places[index] ?? {}
-      return { step, line, database, sql: step.kind === 'statement' ? step.statement.sql : '' }
+      const place = plan.places[index] as Place
+      const sql = step.kind === 'statement' ? step.statement.sql : ''
+      return { ...place, ...this.script.locate(place), step, sql }
     })
     plan.steps = []
     plan.places = []
     if (!this.isCounted) this.choice.count(read)
     const placed = this.choice
       .select(read, this.skips)
-      .flatMap(({ step, line }) => this.translated(step).map((one) => ({ step: one, line })))
-    return { steps: placed.map(({ step }) => step), lines: placed.map(({ line }) => line) }
+      .flatMap(({ step, mainLine, line, file }) => {
+        const source = { line, file }
+        return this.translated(step, source).map((one) => ({ step: one, mainLine, source }))
+      })
+    return {
+      steps: placed.map(({ step }) => step),
+      lines: placed.map(({ mainLine }) => mainLine),
+      sources: placed.map(({ step, source }) => (step.kind === 'statement' ? source : undefined)),
+    }
   }
 
   get sessions(): readonly SessionSpec[] {
@@ -67,32 +91,34 @@ export class ScriptSteps {
   }
 
   remarks(): readonly string[] {
-    return [...this.choice.remarks(), ...this.translator.remarks()]
+    return [...this.script.remarks(), ...this.choice.remarks(), ...this.translator.remarks()]
   }
 
   /** What becomes of one step, in words that both sides understand. */
-  private translated(step: Step): readonly Step[] {
+  private translated(step: Step, place: SourcePlace): readonly Step[] {
     if (step.kind === 'close') this.translator.forget(step.session)
     if (step.kind !== 'statement' || step.statement.postgres !== undefined) return [step]
     const { statement } = step
     const fails = (statement.expect ?? 'ok') !== 'ok'
-    return this.translator.translate(statement.sql, step.session, { fails }).flatMap((text) => {
-      if (typeof text !== 'string') return [{ ...step, statement: { ...statement, ...text } }]
-      this.skips.add(text, statement.sql)
-      return []
-    })
+    const parts = this.translator.translate(statement.sql, step.session, { fails })
+    const texts = parts.filter((part) => typeof part !== 'string')
+    const reasons = parts.filter((part) => typeof part === 'string')
+    this.skips.addRemoved(reasons, statement.sql, { ...place, runs: texts.length > 0 })
+    return texts.map((text) => ({ ...step, statement: { ...statement, ...text } }))
   }
 }
 
 /** Reads plain SQL as psql does (see ScriptReader). */
 export function convertScript(text: string, fileName: string, fromDatabase?: string) {
   const script = new ScriptSteps(fileName, { head: text, fromDatabase })
-  const { steps, lines } = script.read(text, true)
+  const { steps, lines, sources } = script.read(text, true)
   const { sessions, clients } = script
   const plan = { sessions, steps, ...(clients.length > 0 && { clients }), features: [] }
   return {
     plan,
     lines,
+    sources,
+    found: script.found,
     skipped: script.skipped(),
     remarks: script.remarks(),
     includes: script.includes,

@@ -19,6 +19,8 @@ export interface TraceRecord extends SentForm {
   readonly failed: ErrorClass | undefined
   /** It waited for a lock that the text before it has released. */
   readonly waits?: true
+  /** The reader added it as setup, so it is not a statement of the input. */
+  readonly isAdded?: true
 }
 
 const KNOWN_FORMS =

@@ -1,3 +1,4 @@
+import type { SourceStatement } from '../../../model/input.js'
 import type { Plan, SessionSpec, Step } from '../../../model/plan.js'
 import { statement } from '../../../model/statement.js'
 import { statementKind } from '../../../sql/statement-kind.js'
@@ -13,6 +14,7 @@ import { queryOfCopy, rewrite, statementsIn, unsuited } from './trace-rewrite.js
 export interface TracePlan {
   readonly plan: Plan
   readonly lines: readonly number[]
+  readonly sources: readonly (SourceStatement | undefined)[]
   /** The number of recorded texts, without BEGIN, COMMIT and ROLLBACK that have a record of their own. */
   readonly statements: number
   readonly skipped: readonly SkippedInput[]
@@ -46,6 +48,8 @@ export function countByConnection(
 export class TraceConverter {
   private steps: Step[] = []
   private lines: number[] = []
+  /** By step index. Steps that the converter adds have no entry. */
+  private readonly sources = new Map<number, SourceStatement>()
   private readonly pool = new SessionPool()
   private readonly transactionUs = new Map<string, bigint>()
   private readonly onCommit = new OnCommitActions()
@@ -63,11 +67,13 @@ export class TraceConverter {
   }
 
   /** Gives and forgets the steps so far, with the line of each. */
-  take(): { readonly steps: readonly Step[]; readonly lines: readonly number[] } {
+  take() {
     const { steps, lines } = this
+    const sources = steps.map((_, index) => this.sources.get(index))
+    this.sources.clear()
     this.steps = []
     this.lines = []
-    return { steps, lines }
+    return { steps, lines, sources }
   }
 
   add(record: TraceRecord): void {
@@ -77,7 +83,11 @@ export class TraceConverter {
     if (isUsed) this.renew(session, line)
     const texts = this.textsOf(record, session)
     if (record.kind === 'statement') this.statements += 1
-    for (const text of texts) this.push(session, text, record)
+    const source = { line, mayFail: record.failed !== undefined }
+    for (const text of texts) {
+      if (!record.isAdded) this.sources.set(this.steps.length, source)
+      this.push(session, text, record)
+    }
     if (!this.transactionUs.has(connection)) this.settle(record, session)
     const left = (this.left.get(connection) ?? 1) - 1
     this.left.set(connection, left)
@@ -128,12 +138,12 @@ export class TraceConverter {
   private textsOf(record: TraceRecord, session: string): readonly BothTexts[] {
     const { connection, line, leftOut } = record
     if (leftOut !== undefined) {
-      this.skips.add(leftOut, record.sql)
+      this.skips.add(leftOut, record.sql, { line })
       return []
     }
     const originals = statementsIn(record.sql)
     if (!this.transactionUs.has(connection) && isConnectionReset(originals)) {
-      this.skips.add('gives a connection back to its pool', record.sql)
+      this.skips.add('gives a connection back to its pool', record.sql, { line })
       if (this.pool.isUsed(session)) this.renew(session, line)
       this.onCommit.forget(connection)
       this.translator.forget(connection)
@@ -163,8 +173,8 @@ export class TraceConverter {
     const fails = record.failed !== undefined
     const all = whole === '' ? [] : this.translator.translate(whole, connection, { fails })
     const texts = all.filter((one) => typeof one !== 'string')
-    for (const reason of [...reasons, ...all.filter((one) => typeof one === 'string')])
-      this.skips.add(reason, record.sql)
+    reasons.push(...all.filter((one) => typeof one === 'string'))
+    this.skips.addRemoved(reasons, record.sql, { line, runs: texts.length > 0 })
     return texts.map(({ sql, postgres }) => ({
       sql: bound(sql),
       ...(postgres !== undefined && { postgres: bound(postgres) }),
@@ -186,9 +196,10 @@ export class TraceConverter {
   }
 
   result(): TracePlan {
-    const { sessions, steps, lines, statements } = this
+    const { sessions, statements } = this
+    const { steps, lines, sources } = this.take()
     const plan = { sessions, steps, features: [] }
-    return { plan, lines, statements, skipped: this.skips.list(), remarks: this.remarks() }
+    return { plan, lines, sources, statements, skipped: this.skips.list(), remarks: this.remarks() }
   }
 }
 

@@ -9,8 +9,12 @@ import type { Case } from '../../../model/case.js'
 import { UsageError } from '../../../model/errors.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
 import { candidateKey } from '../../../reduce/search.js'
+import { formatFailure } from '../../../report/input/input-summary.js'
 import { createMasker } from '../../../report/mask.js'
+import { visible } from '../../../report/visible.js'
 import { exclusiveReason } from '../../../runner/exclusive-access.js'
+import { accountForCase } from '../../../runner/input/input-ledger.js'
+import { StepResults } from '../../../runner/input/step-results.js'
 import { agreementText } from '../../../targets/absent.js'
 import { duckdbGrammar } from '../../../targets/duckdb/grammar.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
@@ -95,7 +99,7 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
   const { opened, investigation } = both
   const { loaded, name, say } = request
   if (investigation.signal.aborted) return endWith(`${name}: ${unshownText(0, '')}`)
-  const first = await firstMismatch(loaded.case, both)
+  const first = await firstMismatch(request, both)
   if (typeof first === 'string') return endWith(`${name}: ${first}`)
   const kept: KeptJournal = {}
   const target = await selectMismatch(first, loaded.case, both)
@@ -205,9 +209,10 @@ const TRIES = 10
 const NOTHING_TO_JUDGE = 'no oracle has anything to judge in it, so there is nothing to reduce'
 
 async function firstMismatch(
-  { header, plan }: Case,
+  { name, loaded }: ReduceRequest,
   { opened, tryCase }: BothSides,
 ): Promise<FoundMismatch | string> {
+  const { header, plan } = loaded.case
   const repeat = Math.max(header.repeat ?? 1, TRIES)
   const trial = await tryCase({ header: { repeat }, plan })
   const shown = mismatchOf(trial)
@@ -215,6 +220,11 @@ async function firstMismatch(
   if (trial.verdicts.length === 0) return NOTHING_TO_JUDGE
   const unreadable = whyUnreadable(trial.evidence)
   if (unreadable !== undefined) return unreadable
+  const results = new StepResults()
+  results.observe(trial.evidence)
+  const { firstFailure } = accountForCase(name, loaded, results)
+  if (firstFailure)
+    noteLine(visible(createMasker(opened.secrets)(`first failure: ${formatFailure(firstFailure)}`)))
   const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
   if (unclear?.kind !== 'inconclusive')
     return unshownText(trial.runs ?? 1, agreementText(opened.sides.reference.facts), repeat)

@@ -1,16 +1,13 @@
-import { existsSync, statSync } from 'node:fs'
 import {
   type CaseStream,
-  isStreamed,
   openCaseStream,
-  STREAMED_FROM_BYTES,
   type StreamWatch,
 } from '../../../cases/import/stream/case-stream.js'
 import type { StreamOptions } from '../../../cases/import/stream/records.js'
-import { textSize } from '../../../files/stream-text.js'
 import { Interrupted, TargetLost, UsageError } from '../../../model/errors.js'
 import type { EventBody } from '../../../report/events.js'
 import { formatCount, formatRate, percent, plural } from '../../../report/numbers.js'
+import { InputLedger } from '../../../runner/input/input-ledger.js'
 import { FileLog } from '../../../runner/windows/file-log.js'
 import { replayWindows, type WindowsProgress } from '../../../runner/windows/replay-windows.js'
 import { Totals } from '../../../runner/windows/totals.js'
@@ -32,13 +29,6 @@ export interface WindowOptions extends StreamOptions {
   readonly onWindow?: (progress: WindowsProgress) => void
   /** For another version of DuckDB on each side: what is reported besides the findings. */
   readonly upgrade?: { readonly speed: boolean }
-}
-
-export async function isLargeFile(path: string, options: WindowOptions): Promise<boolean> {
-  const { fromBytes = STREAMED_FROM_BYTES } = options
-  const file = existsSync(path) ? statSync(path) : undefined
-  if (!file?.isFile() || textSize(path, file.size) < fromBytes) return false
-  return isStreamed(path, options)
 }
 
 const SAY_EVERY_MS = 10_000
@@ -70,6 +60,8 @@ export async function replayLargeFile(
   const { sides } = opened
   const startedMs = clock.nowMs()
   const totals = new Totals()
+  const ledger = new InputLedger(name)
+  let isCutShort = false
   const id = { workload: name, index }
   const say = (detail: string) => remark(run, `${name}: ${detail}`)
   const changed = upgrade ? new ChangedLines(run) : undefined
@@ -90,7 +82,7 @@ export async function replayLargeFile(
   }
   try {
     await replayWindows(stream.parts(), {
-      ...{ sides, investigation, known, log, totals, tell, windowSteps },
+      ...{ sides, investigation, known, log, totals, ledger, tell, windowSteps },
       from: { ...id, seed: '0' },
       remark: say,
       differs: (one) => changed?.see(one),
@@ -100,6 +92,7 @@ export async function replayLargeFile(
       if (count > 1)
         say(`${found} shows in ${plural(count, 'statement')}, first at line ${firstLine}`)
   } catch (error) {
+    isCutShort = true
     if (error instanceof Interrupted || error instanceof TargetLost)
       say(`stopped behind line ${at?.line ?? 0}; everything up to there was compared`)
     throw error
@@ -112,8 +105,9 @@ export async function replayLargeFile(
       .map((oracle) => oracle.name)
     const skipped = stream
       .skipped()
-      .map(({ reason, count: times }) => ({ what: 'statement', because: reason, count: times }))
+      .map(({ reason, unit, count: times }) => ({ what: unit, because: reason, count: times }))
     const elapsedMs = clock.nowMs() - startedMs
+    record.emit(ledger.finish({ found: stream.found, skipped: stream.skipped() }, isCutShort))
     record.emit(totals.finished(id, { elapsedMs, notJudgedBy, skipped }))
   }
 }

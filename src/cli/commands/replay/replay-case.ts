@@ -1,11 +1,15 @@
 import type { LoadedCase } from '../../../cases/import/load.js'
+import type { SourcePlace } from '../../../model/input.js'
 import type { CaseId, Plan, Step } from '../../../model/plan.js'
 import type { Profile } from '../../../model/profile.js'
 import type { EventBody } from '../../../report/events.js'
+import { summarizeInput } from '../../../report/input/input-summary.js'
 import { kindText } from '../../../report/words.js'
 import type { BehindAccepted } from '../../../runner/changes/all-changes.js'
 import { caseFinished, countParts } from '../../../runner/events/case-events.js'
 import { lossIncidents } from '../../../runner/events/indeterminate-events.js'
+import { accountForCase } from '../../../runner/input/input-ledger.js'
+import { StepResults } from '../../../runner/input/step-results.js'
 import { brokenExpectation } from '../../../runner/vacuous-agreement.js'
 import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import { knownMatched, skippedAsKnown } from '../../../triage/accepted/known-events.js'
@@ -33,6 +37,8 @@ import type { ReplayRun } from './replay-run.js'
 export interface NamedCase {
   readonly name: string
   readonly loaded: LoadedCase
+  /** The case as it was read, if steps were removed since. */
+  readonly original?: LoadedCase
 }
 
 export interface CasePlace {
@@ -51,8 +57,11 @@ export interface CasePlace {
 export async function replayCase(whole: NamedCase, place: CasePlace) {
   const startedMs = clock.nowMs()
   const { opened, investigation } = place.run
+  const original = whole.original ?? whole.loaded
+  const results = new StepResults()
+  results.skipKnown(original.case.plan, place.run.known)
   // `one`: the case without the statements that only one side has.
-  const { trial: asSent, one } = await tryCase(whole, place)
+  const { trial: asSent, one } = await tryCase(whole, place, results)
   const { trial: asRun, accepted } = await withoutAccepted(asSent, one, place)
   const isLong = clock.nowMs() - startedMs > LONG_CASE_MS
   const looked = await look(asRun, one, { ...place, investigation, isLong })
@@ -62,8 +71,26 @@ export async function replayCase(whole: NamedCase, place: CasePlace) {
   const { profile } = opened.sides
   const first = finishedEvent(trial, one, { ...place, because, mended, startedMs, profile })
   const inParts = looked.whole ? countParts(looked.whole).executedOnBoth : 0
-  const ended = { ...first, executedOnBoth: Math.max(first.executedOnBoth, inParts) }
-  const events = [...lost, ...accepted, ...looked.events, ended, ...mistakeIn(trial, one, place)]
+  for (const [evidence] of looked.whole?.done ?? []) results.observeRest(evidence)
+  if (looked.whole) results.observeRest(looked.whole.trial.evidence)
+  const account = accountForCase(one.name, original, results)
+  // The errors that a test file expects count as executed.
+  const expected = original.isTest
+    ? Math.min(first.failedOnBoth, summarizeInput([account]).failedAsExpected)
+    : 0
+  const ended = {
+    ...first,
+    executedOnBoth: Math.max(first.executedOnBoth, inParts) + expected,
+    failedOnBoth: first.failedOnBoth - expected,
+  }
+  const events = [
+    ...lost,
+    ...accepted,
+    ...looked.events,
+    ...(place.isNamed ? [account] : []),
+    ended,
+    ...mistakeIn(trial, one, place),
+  ]
   // The lines of the file belong to the whole case.
   return { one, trial: accepted.length > 0 ? asSent : trial, events }
 }
@@ -93,13 +120,19 @@ function mistakeIn(trial: Trial, one: NamedCase, { index }: CasePlace): readonly
 async function tryCase(
   whole: NamedCase,
   { run: { opened, investigation, interrupt }, watches, isOnce }: CasePlace,
+  results: StepResults,
 ): Promise<{ readonly trial: Trial; readonly one: NamedCase }> {
   const { header, plan } = whole.loaded.case
   const { signal } = interrupt
   const settings = { ...investigation.settings, signal, watches }
   const once = (steps: Plan) => tryPlan(steps, opened.sides, investigation.oracles, settings)
-  const run = (steps: Plan) =>
-    isOnce ? once(steps) : repeatCase(whole.loaded.case, () => once(steps), signal)
+  const run = async (steps: Plan) => {
+    const trial = await (isOnce
+      ? once(steps)
+      : repeatCase(whole.loaded.case, () => once(steps), signal))
+    results.observe(trial.evidence, header.finding === undefined ? opened.sides.profile : undefined)
+    return trial
+  }
   if (header.finding !== undefined) return { trial: await run(plan), one: whole }
   const { trial, kept, leftOut } = await tryWhatBothHave(plan, opened.sides, run)
   return { trial, one: withSteps(whole, trial.evidence.plan, { kept, leftOut }) }
@@ -135,8 +168,8 @@ export function finishedEvent(
     mended: more.mended,
     hashed: { profile: more.profile },
     mayFail: !more.isNamed || isKept(loaded),
-    skipped: loaded.skipped.map(({ reason, count }) => ({
-      what: 'statement',
+    skipped: loaded.skipped.map(({ reason, unit, count }) => ({
+      what: unit,
       because: reason,
       count,
     })),
@@ -221,13 +254,24 @@ class CaseLog extends FindingsLog {
 
   constructor(one: NamedCase, { run: { opened, record }, index, isNamed }: CasePlace) {
     const events: EventBody[] = []
+    // The log asks for the line of a finding just before it emits the finding.
+    let source: SourcePlace | undefined
+    const addFile = (event: EventBody): EventBody =>
+      event.type === 'finding-opened' && event.line !== undefined
+        ? { ...event, file: source?.file }
+        : event
     // What is seen in a case that the user has named is recorded at once, whatever happens then.
     const emit = (event: EventBody) =>
-      event.type === 'mismatch-seen' && isNamed ? record.emit(event) : void events.push(event)
+      event.type === 'mismatch-seen' && isNamed
+        ? record.emit(event)
+        : void events.push(addFile(event))
     super(opened.sides, emit, {
       withholding: record.withholding,
       nameOf: (count) => (count === 1 ? `F${index + 1}` : `F${index + 1}.${count}`),
-      lineOf: (step) => lineOf(one, step),
+      lineOf: (step) => {
+        source = one.loaded.sources?.[one.loaded.case.plan.steps.indexOf(step)]
+        return source?.line ?? lineOf(one, step)
+      },
     })
     this.events = events
   }
@@ -258,8 +302,19 @@ function withSteps(
 ): NamedCase {
   if (leftOut.length === 0) return one
   const { loaded } = one
-  const more = leftOut.map(({ because: reason, count }) => ({ reason, count, examples: [] }))
+  const more = leftOut.map(({ because: reason, count }) => ({
+    reason,
+    count,
+    unit: 'statement' as const,
+    examples: [],
+    places: [],
+  }))
   const skipped = [...loaded.skipped, ...more]
   const lines = loaded.lines && kept.map((step) => loaded.lines?.[step] ?? 0)
-  return { ...one, loaded: { ...loaded, case: { ...loaded.case, plan }, skipped, lines } }
+  const sources = loaded.sources && kept.map((step) => loaded.sources?.[step])
+  return {
+    original: loaded,
+    ...one,
+    loaded: { ...loaded, case: { ...loaded.case, plan }, skipped, lines, sources },
+  }
 }

@@ -1,14 +1,16 @@
 import { caseName, type LoadedCase, loadCase } from '../../../cases/import/load.js'
-import type { StepsPart } from '../../../cases/import/stream/case-stream.js'
+import { isLargeFile, type StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { reportsFolder } from '../../../config/settings.js'
 import type { EventBody } from '../../../report/events.js'
 import { missingSecret } from '../../../runner/asks-of-endpoint.js'
 import { behindAccepted } from '../../../runner/changes/all-changes.js'
+import { accountForCase, accountForFiles } from '../../../runner/input/input-ledger.js'
+import { StepResults } from '../../../runner/input/step-results.js'
 import { needsOf } from '../../../runner/needs.js'
 import { causesIn } from '../../../triage/accepted/cause-match.js'
 import { Duplicates } from '../../../triage/duplicates.js'
 import type { Trial } from '../../../trial/trial.js'
-import { brokenFile, caseFiles } from '../../case-files.js'
+import { brokenFile, findInputs } from '../../case-files.js'
 import { Dialogue } from '../../dialogue.js'
 import { onTargetsOf, refuseWithoutSecret } from '../../one-case.js'
 import { printLine } from '../../output/lines.js'
@@ -16,13 +18,7 @@ import { readCorpus } from '../corpus/corpus-folder.js'
 import { anonymisedLoad } from '../export/anonymised.js'
 import type { GivenFlags } from '../flags.js'
 import { changesSearch, tellChanges, tellSpeed } from '../upgrade/tell-upgrade.js'
-import {
-  isLargeFile,
-  type LargeFile,
-  openLargeFile,
-  replayLargeFile,
-  type WindowOptions,
-} from './large-file.js'
+import { type LargeFile, openLargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
 import { type NamedCase, replayCase, withoutKnownReads } from './replay-case.js'
 import { type ReplayRun, remark, replayRun, replaySettings } from './replay-run.js'
 import { keptText } from './step/step-text.js'
@@ -40,7 +36,7 @@ export async function replay(
   asked: GivenFlags,
   windows: WindowOptions = {},
 ): Promise<number> {
-  const files = caseFiles(words, reportsFolder(asked))
+  const { files, skipped } = await findInputs(words, reportsFolder(asked))
   const flags = onTargetsOf(files, asked)
   const looking = { step: flags.step === true, keep: flags.keep === true }
   const settings = replaySettings(
@@ -78,6 +74,13 @@ export async function replay(
       const about = { workload: file, index: cases.length + large.length + at, isLeftOut: false }
       run.record.emit({ type: 'case-not-run', ...about, ...brokenFile(file, error) })
     }
+    if (skipped.length > 0)
+      run.record.emit(
+        accountForFiles(
+          skipped,
+          cases.map(({ loaded }) => loaded),
+        ),
+      )
     const { upgrade } = windows
     const trials = await replayAll(cases, run, {
       ...looking,
@@ -130,6 +133,7 @@ async function replayAll(
     if (because !== undefined) {
       const workload = one.name
       run.record.emit({ type: 'case-not-run', workload, index, because, isLeftOut: true })
+      run.record.emit(accountForCase(workload, named.loaded, new StepResults(because)))
       continue
     }
     for (const detail of one.loaded.remarks ?? []) remark(run, `${one.name}: ${detail}`)

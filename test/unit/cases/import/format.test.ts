@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatByContent } from '../../../../src/cases/import/format.js'
+import { findReaderByContent } from '../../../../src/cases/import/format.js'
 
 const TIME = '2026-03-04 05:06:07.089 UTC'
 
@@ -22,5 +22,5 @@ test.each([
   ['SELECT 1, 2;', 'sql'],
   ['statement ok\nSELECT 1', 'test'],
 ])('a text without a name is known by its beginning: %s', (text, format) => {
-  expect(formatByContent(text)).toBe(format)
+  expect(findReaderByContent(text)?.format).toBe(format)
 })

@@ -75,7 +75,7 @@ test.each([
   ],
   ['comments.case.sql', '-- goldeneye case 1\n', 'there is no statement to run in it'],
   ['empty.jsonl', '\n\n', 'there is no statement to run in it'],
-  ['x.txt', 'SELECT 1', 'this extension is not known'],
+  ['x.txt', 'Dear diary', 'the format of this file is not recognized'],
   ['latin1.sql', new Uint8Array([0x27, 0xe9, 0x27]), 'this is not UTF-8 text'],
   ['bad.case.sql', "SELECT 1;\nSELECT 'a", 'bad.case.sql:2: a quote or comment opens here'],
 ])('%s is refused in words', async (name, content, message) => {

@@ -1,0 +1,49 @@
+import { createReadStream } from 'node:fs'
+import { type DecodeOptions, decodeText } from '../../files/decode-text.js'
+import { isFile, isZip, readTreeFile } from '../../files/file-tree.js'
+import { collectBytes, whyUnreadable } from '../../files/read-bytes.js'
+import { streamText } from '../../files/stream-text.js'
+import { UsageError } from '../../model/errors.js'
+import { TEXT_LENGTH_MAX } from '../../model/limits.js'
+import { HEAD_LENGTH, isStandardInput } from './format.js'
+
+const OTHER_ENCODING = 'Save it as UTF-8, or name its encoding: --encoding windows-1252'
+
+/** Reads, unpacks and decodes a file or standard input. Throws UsageError. */
+export async function readInput(path: string, { encoding }: DecodeOptions = {}): Promise<string> {
+  const bytes = await readAllBytes(path).catch((error) => rejectUnreadable(path, error))
+  return decodeText(bytes, isStandardInput(path) ? 'stdin' : path, {
+    encoding,
+    next: OTHER_ENCODING,
+  })
+}
+
+async function readAllBytes(path: string): Promise<Uint8Array> {
+  if (!isStandardInput(path)) return readTreeFile(path)
+  return collectBytes(
+    path === '-' ? process.stdin : createReadStream(path),
+    'stdin',
+    TEXT_LENGTH_MAX,
+  )
+}
+
+/** Reads enough of a file to detect its format, whatever its encoding. Throws UsageError. */
+export function readHead(path: string, options: DecodeOptions = {}): Promise<string> {
+  const read = async (encoding: string | undefined) => {
+    if (!isFile(path) || isZip(path)) return readInput(path, { encoding })
+    let head = ''
+    for await (const { text } of streamText(path, { encoding, pieceLength: HEAD_LENGTH })) {
+      head += text
+      if (head.length * 2 > HEAD_LENGTH) break
+    }
+    return head
+  }
+  return read(options.encoding)
+    .catch(() => read('latin1'))
+    .catch((error) => rejectUnreadable(path, error))
+}
+
+function rejectUnreadable(path: string, error: unknown): never {
+  if (error instanceof UsageError) throw error
+  throw new UsageError(`${path || "''"}: ${whyUnreadable(error)}.`, 'Name a readable file.')
+}

@@ -1,0 +1,24 @@
+/** A position in the input of a replay. */
+export interface SourcePlace {
+  /** Counted from 1. */
+  readonly line: number
+  /** Set if it is not the case's own file: an included file, or one of a folder. */
+  readonly file?: string
+}
+
+/** One statement of the input. All steps that it was translated to share the same object. */
+export interface SourceStatement extends SourcePlace {
+  /** The input says that it fails or may fail. */
+  readonly mayFail?: boolean
+}
+
+/** The possible results of an input statement. If it became several steps, the result latest in this list counts. */
+export const INPUT_STATUSES = ['compared', 'failed-as-expected', 'skipped', 'failed'] as const
+export type InputStatus = (typeof INPUT_STATUSES)[number]
+
+/** Only statements are part of the totals. A clause is part of a statement that still runs, and a line is not SQL. */
+export const INPUT_UNITS = ['statement', 'clause', 'line', 'file'] as const
+export type InputUnit = (typeof INPUT_UNITS)[number]
+
+/** The most positions that are listed for one reason. Counts stay exact beyond it. */
+export const PLACES_MAX = 10_000

@@ -1,0 +1,28 @@
+import * as z from 'zod'
+import { INPUT_STATUSES, INPUT_UNITS } from '../../model/input.js'
+
+const count = z.number().int().nonnegative()
+
+/** Input with the same result and reason. A very large group lists fewer lines than it counts. */
+const inputGroup = z.object({
+  status: z.enum(INPUT_STATUSES),
+  unit: z.enum(INPUT_UNITS),
+  reason: z.string(),
+  count,
+  places: z.array(z.object({ file: z.string(), lines: z.array(count) })),
+})
+
+const inputFailure = z.object({ file: z.string(), line: count, sql: z.string(), error: z.string() })
+
+/** The result of everything in one replayed input. The groups of statements add up to `found`. */
+export const inputAccounted = z.object({
+  type: z.literal('input-accounted'),
+  found: count,
+  groups: z.array(inputGroup),
+  /** The first statement that failed on both sides although the input does not expect it. */
+  firstFailure: inputFailure.optional(),
+})
+
+export type InputAccount = z.output<typeof inputAccounted>
+export type InputGroup = z.output<typeof inputGroup>
+export type InputFailure = z.output<typeof inputFailure>

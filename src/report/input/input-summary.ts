@@ -1,0 +1,72 @@
+import { groupBy } from '../../model/group-by.js'
+import type { InputStatus } from '../../model/input.js'
+import { sum } from '../case-tables.js'
+import { formatCount, plural } from '../numbers.js'
+import type { InputAccount, InputFailure, InputGroup } from './input-event.js'
+
+export type InputSummary = ReturnType<typeof summarizeInput>
+
+/** Adds up the accounts of all replayed inputs. */
+export function summarizeInput(accounts: readonly InputAccount[]) {
+  const all = accounts.flatMap(({ groups }) => groups)
+  const alike = groupBy(all, ({ status, unit, reason }) => `${status} ${unit} ${reason}`)
+  const groups = [...alike.values()].map(
+    (same): InputGroup => ({
+      ...(same[0] as InputGroup),
+      count: sum(same, ({ count }) => count),
+      places: same.flatMap(({ places }) => places),
+    }),
+  )
+  const countOf = (status: InputStatus) =>
+    sum(groups, (group) =>
+      group.unit === 'statement' && group.status === status ? group.count : 0,
+    )
+  return {
+    statements: sum(accounts, ({ found }) => found),
+    compared: countOf('compared'),
+    failedAsExpected: countOf('failed-as-expected'),
+    failedOnBoth: countOf('failed'),
+    skipped: countOf('skipped'),
+    firstFailures: accounts.flatMap(({ firstFailure }) => firstFailure ?? []),
+    groups,
+  }
+}
+
+/** Example: `5 statements: 3 compared, 1 failed on both sides, 1 skipped`. */
+export function formatInputTotals(input: InputSummary, onBothSides: string): string {
+  const others = [
+    [input.failedAsExpected, 'failed as expected'],
+    [input.failedOnBoth, `failed${onBothSides}`],
+    [input.skipped, 'skipped'],
+  ] as const
+  const parts = others.flatMap(([count, label]) =>
+    count > 0 ? `, ${formatCount(count)} ${label}` : [],
+  )
+  return `${plural(input.statements, 'statement')}: ${formatCount(input.compared)} compared${parts.join('')}`
+}
+
+export function formatFailure({ file, line, sql, error }: InputFailure): string {
+  return `${file}:${line}: ${error}${sql && ` (${sql})`}`
+}
+
+/** One line for each reason, such as `2 statements, is part of a down migration (a.sql:7, 8)`. */
+export function formatGroups(
+  { groups }: InputSummary,
+  status: InputStatus,
+  placesMax: number,
+): readonly string[] {
+  return groups
+    .filter((group) => group.status === status)
+    .sort((a, b) => Number(b.unit === 'file') - Number(a.unit === 'file') || b.count - a.count)
+    .map(({ count, unit, reason, places }) => {
+      const shown = places
+        .flatMap(({ file, lines: [first, ...rest] }) => [
+          first === undefined ? file : `${file}:${first}`,
+          ...rest,
+        ])
+        .slice(0, placesMax)
+      const where =
+        shown.length === 0 ? '' : ` (${shown.join(', ')}${count > shown.length ? ', ...' : ''})`
+      return `${plural(count, unit)}${reason && `, ${reason}`}${where}`
+    })
+}

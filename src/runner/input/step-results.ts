@@ -1,0 +1,75 @@
+import { clipLine } from '../../model/clip.js'
+import type { Evidence } from '../../model/history.js'
+import type { InputStatus } from '../../model/input.js'
+import type { Plan, Step } from '../../model/plan.js'
+import type { Profile } from '../../model/profile.js'
+import { isAbsent } from '../../targets/absent.js'
+import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import { skippedAsKnown } from '../../triage/accepted/known-events.js'
+import { leftOutAt } from '../../trial/one-sided.js'
+
+export interface StepResult {
+  readonly status: InputStatus
+  readonly reason: string
+}
+
+export const NOT_REACHED = 'was not reached, because the case ended early'
+const ERROR_LENGTH_MAX = 300
+
+/** The result of each step of a replay, collected over all runs of its case. */
+export class StepResults {
+  private readonly results = new WeakMap<Step, StepResult>()
+
+  /** `fallback` is the skip reason of steps without a result. */
+  constructor(private readonly fallback = NOT_REACHED) {}
+
+  get(step: Step): StepResult {
+    return this.results.get(step) ?? { status: 'skipped', reason: this.fallback }
+  }
+
+  skip(step: Step, reason: string): void {
+    this.results.set(step, { status: 'skipped', reason })
+  }
+
+  /** Records the queries that a known difference keeps from being sent. */
+  skipKnown(plan: Plan, known: KnownDifferences): void {
+    const { kept, notSent } = known.withoutKnownReads(plan)
+    if (notSent.length === 0) return
+    const sent = new Set(kept)
+    for (const step of plan.steps.filter((_, index) => !sent.has(index))) {
+      const [own] = skippedAsKnown(known.withoutKnownReads({ ...plan, steps: [step] }).notSent)
+      this.skip(step, own?.because ?? 'matches a known difference')
+    }
+  }
+
+  /** Records a run, which replaces earlier results. With a profile, statements that one side lacks count as skipped. */
+  observe(evidence: Evidence, profile?: Profile): void {
+    for (const [index, step] of evidence.plan.steps.entries()) {
+      const unsupported = profile && !evidence.concurrent && leftOutAt(evidence, index, profile)
+      const result = classifyStep(evidence, index)
+      if (unsupported) this.skip(step, unsupported)
+      else if (result) this.results.set(step, result)
+    }
+  }
+
+  /** Records a rerun without the step that ended the case, keeping the results that are already known. */
+  observeRest(evidence: Evidence): void {
+    for (const [index, step] of evidence.plan.steps.entries()) {
+      const result = this.results.get(step) ?? classifyStep(evidence, index)
+      if (result) this.results.set(step, result)
+    }
+  }
+}
+
+function classifyStep({ reference, subject }: Evidence, index: number): StepResult | undefined {
+  const actual = subject.records[index]?.outcomes ?? []
+  const expected = isAbsent(reference.target) ? actual : (reference.records[index]?.outcomes ?? [])
+  if (actual.length === 0 || expected.length === 0) return undefined
+  const [left, right] = [expected, actual].map((all) => all.find((one) => one.kind === 'error'))
+  if (right?.errorClass === 'not-sent') return { status: 'skipped', reason: right.message }
+  if (!left || !right) return { status: 'compared', reason: '' }
+  return {
+    status: 'failed',
+    reason: clipLine(left.message.trim().split('\n', 1)[0] ?? '', ERROR_LENGTH_MAX),
+  }
+}
