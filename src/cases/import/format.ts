@@ -140,15 +140,17 @@ export function findReaderByName(path: string): Reader | undefined {
 export function findReaderByContent(text: string): Reader | undefined {
   const head = text.slice(0, HEAD_LENGTH)
   const isLog = (reader: Reader) => 'open' in reader
-  // A script may hold log lines as data, whereas a log does not start with a whole statement.
-  const isScript =
-    !head.startsWith('\t') &&
-    startsWithSql(head) &&
-    /;\s*$/m.test(head.split(/^\d{4}-|\bLOG: /m, 1)[0] ?? '')
+  const isScript = startsWithStatement(head)
   const log = isContainerLog(head) ? unwrapContainerLog(head) : head
   return READERS.find((reader) =>
     isLog(reader) ? !isScript && reader.matches(log) : reader.matches(head),
   )
+}
+
+/** A script may hold log lines as data. A log may start with the indented rest of an entry, or with psql's command tags. */
+function startsWithStatement(head: string): boolean {
+  const [beforeEntries = ''] = head.split(/^\d{4}-|\bLOG: /m, 1)
+  return !head.startsWith('\t') && startsWithSql(head) && /[;']\s*$/m.test(beforeEntries)
 }
 
 export const KNOWN_FORMATS =

@@ -15,6 +15,7 @@ const PROMPT = new RegExp(
 )
 const CONTINUATION = /^(?:[\w.@:-]+[-(*][*!?]?[#>]|\.\.\.>|[·‣])(?: |$)/
 const FENCE = /^(?:`{3,}|~{3,})\s*([\w-]*)[^`]*$/
+const PROGRAM_LANGUAGE = /^(?:[jt]sx?|(?:java|type)script|java|py|python|rust|go|c|cpp|php|r)$/i
 const BOX = /^[\u2500-\u257f]/
 const OUTPUT = [
   BOX,
@@ -122,6 +123,7 @@ export class Transcript {
   }
 
   private isOutput(line: string, following: string): boolean {
+    if (PROGRAM_LANGUAGE.test(this.fence ?? '')) return true
     if (line.endsWith(';') && SQL_START.test(line)) return false
     if (OUTPUT.some((pattern) => pattern.test(line))) return true
     if (COMMAND_TAG.test(line) && this.isCommandTag(line, following)) return true
@@ -152,7 +154,7 @@ export class Transcript {
       if (PROMPT.test(line) || /^\(\d+ rows?\)$|^[^-']*[a-z][.:!?]$/.test(line)) return false
       if (/;\s*(?:--.*)?$/.test(line)) return true
     }
-    return isCode
+    return isCode && !/^[A-Z][a-z]/.test(text)
   }
 }
 

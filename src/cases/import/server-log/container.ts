@@ -12,6 +12,7 @@ const SAMPLE_LINES = 200
 interface ContainerLine {
   readonly text: string
   readonly isPartial: boolean
+  readonly service?: string
 }
 
 /** Whether a container runtime has wrapped at least half of the first lines. */
@@ -20,16 +21,28 @@ export function isContainerLog(head: string): boolean {
   return lines.filter((line) => unwrapLine(line).text !== line).length * 2 >= lines.length
 }
 
-/** Removes what a container runtime has added to each line. Line numbers stay the same. */
-export function unwrapContainerLog(log: string): string {
+/**
+ * Removes what a container runtime has added to each line. Entries keep their line numbers. With `onForeign`, the lines of
+ * services that write no PostgreSQL log are removed, because they may appear in the middle of an entry.
+ */
+export function unwrapContainerLog(log: string, onForeign?: (line: number) => void): string {
+  const all = log.split('\n').map(unwrapLine)
+  const servers = new Set(
+    all.filter(({ text }) => /\p{Lu}: {2}/u.test(text)).map(({ service }) => service),
+  )
   const lines: string[] = []
   let parts: string[] = []
   let joined = 0
-  for (const { text, isPartial } of log.split('\n').map(unwrapLine)) {
+  for (const [index, { text, isPartial, service }] of all.entries()) {
+    if (onForeign && service && servers.size > 0 && !servers.has(service)) {
+      onForeign(index + 1)
+      joined += 1
+      continue
+    }
     parts.push(text)
     if (isPartial) continue
     const line = parts.join('')
-    // Empty lines make up for the joined ones, but not inside an entry.
+    // Empty lines make up for joined and removed ones, but not inside an entry.
     for (; joined > 0 && !/^\s/.test(line); joined -= 1) lines.push('')
     lines.push(line)
     joined += parts.length - 1
@@ -57,5 +70,9 @@ function unwrapLine(line: string): ContainerLine {
   const plain = line.startsWith('\x1b') ? stripVTControlCharacters(line) : line
   const rest = plain.replace(SERVICE, '')
   const [stamp = '', tag] = TIMESTAMP.exec(rest) ?? []
-  return { text: rest.slice(stamp.length), isPartial: tag === 'P' }
+  return {
+    text: rest.slice(stamp.length),
+    isPartial: tag === 'P',
+    service: SERVICE.exec(plain)?.[0].split(' ')[0],
+  }
 }

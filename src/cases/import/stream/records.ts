@@ -28,7 +28,8 @@ export interface StreamOptions {
 /** Opens a log or trace, to be read whole or in pieces that end with a line. */
 export async function openRecords(format: LogFormatReader, source: RecordSource) {
   const isWrapped = isContainerLog(source.head)
-  const unwrap = (text: string) => (isWrapped ? unwrapContainerLog(text) : text)
+  const unwrap = (text: string, onForeign?: (line: number) => void) =>
+    isWrapped ? unwrapContainerLog(text, onForeign) : text
   const reader = await format.open({ ...source, head: unwrap(source.head) })
   let [wrapped, rest, lines] = ['', '', 0]
   // A name that is a slice of a piece would keep the whole piece in memory.
@@ -42,7 +43,14 @@ export async function openRecords(format: LogFormatReader, source: RecordSource)
   const read = (piece: string, isLast: boolean): readonly TraceRecord[] => {
     wrapped += piece
     const ready = isWrapped && !isLast ? endOfWholeLines(wrapped) : wrapped.length
-    let text = rest + unwrap(wrapped.slice(0, ready))
+    const linesBefore = lines + countOf('\n', rest)
+    const skipLine = (line: number) =>
+      source.skips.add('is the output of another container', '', {
+        line: linesBefore + line,
+        unit: 'line',
+      })
+    let text =
+      rest + unwrap(wrapped.slice(0, ready), format.format === 'stderr-log' ? skipLine : undefined)
     wrapped = wrapped.slice(ready)
     if (format.format === 'csvlog' && lines === 0) text = skipPartialRecord(text, source.skips)
     const end = isLast ? text.length : text.endsWith('\n') ? reader.endOf(text) : 0

@@ -13,7 +13,10 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const read = (text: string) => convertScript(text, join(folder, 'main.sql'))
 const textsOf = (text: string) => statementsOf(read(text).plan).map(({ sql }) => sql)
-const reasonsOf = (text: string) => read(text).skipped.map(({ reason }) => reason)
+const reasonsOf = (text: string) =>
+  read(text).skipped.map(
+    ({ reason, places }) => `${reason} (line ${places.map(({ line }) => line).join(', ')})`,
+  )
 
 test('commands that send a statement end it', () => {
   const text =
@@ -61,7 +64,7 @@ test('conditions are followed, and left out where nobody knows them', () => {
   const unknown = `SELECT true AS x \\gset\n\\if :x\n${branches}`
   expect(textsOf(unknown)).toHaveLength(2)
   expect(reasonsOf(unknown)).toEqual([
-    'stands behind \\if, whose condition is known only while the script runs (lines 3, 5, 7)',
+    'stands behind \\if, whose condition is known only while the script runs (line 3, 5, 7)',
   ])
 })
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { loadCase } from '../../../../../src/cases/import/load.js'
-import { isStreamed, openCaseStream } from '../../../../../src/cases/import/stream/case-stream.js'
+import { isLargeFile, openCaseStream } from '../../../../../src/cases/import/stream/case-stream.js'
 import type { Step } from '../../../../../src/model/plan.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-scripts-'))
@@ -92,8 +92,10 @@ describe('a large script', () => {
   })
 
   test('is read as a whole if it is a case of goldeneye', async () => {
-    expect(await isStreamed(written('own.sql', '-- goldeneye case 1\nSELECT 1;\n'))).toBe(false)
-    expect(await isStreamed(written('plain.sql', 'SELECT 1;\n'))).toBe(true)
+    expect(
+      await isLargeFile(written('own.sql', '-- goldeneye case 1\nSELECT 1;\n'), { fromBytes: 0 }),
+    ).toBe(false)
+    expect(await isLargeFile(written('plain.sql', 'SELECT 1;\n'), { fromBytes: 0 })).toBe(true)
   })
 })
 
