@@ -80,17 +80,19 @@ export async function loadCase(path: string, options: LoadOptions = {}): Promise
     )
   const reader = chooseReader(text, path, options)
   const loaded = await loadText(text, name, { ...options, reader })
-  return withoutSecrets(
-    validate(loaded, name, 'open' in reader ? reader.howToLog : undefined),
-    options,
-  )
+  return withoutSecrets(validate(loaded, name, 'open' in reader ? reader : undefined), options)
 }
 
-function validate(loaded: LoadedCase, name: string, hint = KNOWN_FORMATS): LoadedCase {
+/** A valid log without statements. In a folder, it is skipped instead of failing the run. */
+export class EmptyLogError extends UsageError {}
+
+function validate(loaded: LoadedCase, name: string, log?: LogFormatReader): LoadedCase {
   refuseUnsendable({ steps: loaded.case.plan.steps, lines: loaded.lines }, name)
   if (statementsOf(loaded.case.plan).length > 0 || loaded.isTest) return loaded
   const skipped = loaded.skipped.find(({ unit }) => unit === 'statement')
-  if (!skipped) throw new UsageError(`${name}: there is no statement to run in it.`, hint)
+  const message = `${name}: there is no statement to run in it.`
+  if (!skipped)
+    throw log ? new EmptyLogError(message, log.howToLog) : new UsageError(message, KNOWN_FORMATS)
   throw new UsageError(
     `${name}: there is no statement to run in it: all are skipped (line ${skipped.places[0]?.line}: ${skipped.reason}).`,
     'Name an input with statements that both sides can run. docs/formats.md lists what is skipped.',

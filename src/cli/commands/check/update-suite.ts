@@ -149,7 +149,7 @@ async function selectCorpus(
     const previous = isUnchanged ? readPrevious(flags.expected, one.name) : undefined
     for (const [at, input] of loaded.skipped.entries())
       skipped[`${one.id.workload} (part ${at + 1})`] =
-        `${plural(input.count, 'statement')}: ${input.reason}`
+        `${plural(input.count, input.unit)}: ${input.reason}`
     if (reason === undefined) cases.push({ ...one, origin: 'fixed', previous })
     else skipped[one.id.workload] = reason
   }

@@ -1,4 +1,4 @@
-import { caseName, type LoadedCase, loadCase } from '../../../cases/import/load.js'
+import { caseName, EmptyLogError, type LoadedCase, loadCase } from '../../../cases/import/load.js'
 import { isLargeFile, type StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { reportsFolder } from '../../../config/settings.js'
 import type { EventBody } from '../../../report/events.js'
@@ -51,10 +51,14 @@ export async function replay(
   const entries = await readCorpus(small, async (file) =>
     anonymisedLoad(await loadCase(file, { ...flags, environment: process.env }), flags.anonymise),
   )
-  const broken = entries.flatMap(({ file, broken }) => (broken ? [{ file, error: broken }] : []))
+  const failed = entries.flatMap(({ file, broken }) => (broken ? [{ file, error: broken }] : []))
   // A broken file in a folder does not stop the others.
-  const isRefused = (file: string) => words.includes(file) || broken.length === entries.length
-  for (const { file, error } of broken) if (isRefused(file)) throw error
+  const isRefused = (file: string) => words.includes(file) || failed.length === files.length
+  for (const { file, error } of failed) if (isRefused(file)) throw error
+  const broken = failed.filter(({ error }) => !(error instanceof EmptyLogError))
+  for (const { file, error } of failed)
+    if (error instanceof EmptyLogError)
+      skipped.push({ path: file, skipReason: 'is a log without statements' })
   const cases = entries.flatMap(({ file, loaded }): readonly NamedCase[] =>
     loaded ? [{ name: caseName(file), loaded }] : [],
   )

@@ -108,7 +108,7 @@ test('values of \\bind, data in the script, and semicolons inside of a statement
   ])
   const body = 'CREATE FUNCTION f() RETURNS int BEGIN ATOMIC SELECT CASE WHEN true THEN 1 END; END'
   expect(textsOf(`${body}; SELECT 1;`)).toEqual(['SELECT 1'])
-  expect(reasonsOf(`${body}; SELECT 1;`)).toEqual(['only PostgreSQL has CREATE FUNCTION'])
+  expect(reasonsOf(`${body}; SELECT 1;`)).toEqual(['only PostgreSQL has CREATE FUNCTION (line 1)'])
 })
 
 const PLAIN = ['SELECT 1', ';', '\n', ' ', '-- x\n', "'a;b'", '::int', '[1:2]', '(', ')']

@@ -46,7 +46,7 @@ test.each<[string, Files]>([
         'connection_id,type,message\n1,QueryLog,CREATE TEMP TABLE t (a int)\n2,QueryLog,CREATE TEMP TABLE t (b int)\n1,QueryLog,SELECT a FROM t\n',
     },
   ],
-  ['SQL named .log', { 'a.log': SCRIPT }],
+  ['SQL named .log', { 'a.log': SCRIPT, 'idle.log': logLine('checkpoint starting') }],
   ['zstd', { 'a.sql.zst': zstd(SCRIPT) }],
   ['zip', { 'a.zip': zip({ 'a.sql': SCRIPT }) }],
 ])('runs all three statements of %s', async (_, files) => {

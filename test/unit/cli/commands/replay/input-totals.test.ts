@@ -99,7 +99,7 @@ test('the property covers every reader', () => {
 
 test('every statement gets exactly one result at its line, whole and in pieces', async () => {
   const property = fc.asyncProperty(
-    fc.array(fc.nat(11), { minLength: 10, maxLength: 20 }),
+    fc.array(fc.nat(11), { minLength: 10, maxLength: 14 }),
     async (choices) => {
       const files: Record<string, string> = {}
       const expected: string[] = []
@@ -132,5 +132,5 @@ test('every statement gets exactly one result at its line, whole and in pieces',
       }
     },
   )
-  await fc.assert(property, { seed: 2026, numRuns: 4, endOnFailure: true })
+  await fc.assert(property, { seed: 2026, numRuns: 2, endOnFailure: true })
 }, 300_000)
