@@ -22,7 +22,11 @@ function expectWentOn(place: Place, code: number): void {
   const events = eventsOf(place)
   const of = (type: string) => events.filter((event) => event.type === type)
   expect(of('case-finished')).toHaveLength(CASES)
-  expect(of('finding-closed').filter(({ status }) => status !== 'unconfirmed')).toEqual([])
+  expect(
+    of('finding-closed').filter(
+      ({ status, blame }) => status !== 'unconfirmed' && blame !== 'upstream',
+    ),
+  ).toEqual([])
   expect(of('target-lost')).toEqual([])
   expect(events.at(-1)).toMatchObject({ type: 'run-finished', exitCode: code })
   expect(String(events.at(-1)?.reason)).not.toBe('')

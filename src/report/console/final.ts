@@ -89,7 +89,7 @@ export function findingBlock(
   const [title, ...lines] = findingText(finding, summary)
   const source = describeExpectedSource(finding.mismatch)
   const commandLine = (command: 'replay' | 'reduce') =>
-    `    ${command}     ${replayLines(summary.started, finding, folder, command)[0]}`
+    `    ${command}     ${replayLines(getTargets(finding, summary), finding, folder, command)[0]}`
   return [
     paint(toneOf(finding), `${glyphOf(finding)} ${title}`),
     ...lines.map(
@@ -115,4 +115,12 @@ function toneOf(finding: FindingSummary): TextColour {
 
 function glyphOf(finding: FindingSummary): string {
   return isCounted(finding) ? '✗' : '?'
+}
+
+/** An upstream bug is replayed and reduced on the reference alone. */
+function getTargets({ blame }: FindingSummary, { started, reference }: RunSummary) {
+  if (blame !== 'upstream' || !reference) return started
+  const at = started.targetFlags.indexOf('--extension-dir')
+  const extensions = at < 0 ? [] : started.targetFlags.slice(at, at + 2)
+  return { targetFlags: ['--subject', reference.name, '--reference', 'none', ...extensions] }
 }

@@ -32,6 +32,7 @@ export class LiveState {
     if (event.type === 'incident' || event.type === 'target-lost') this.incidents += 1
     if (event.type !== 'finding-closed') return
     this.open.delete(event.finding)
+    if (event.blame === 'upstream') return
     this.findings.set(event.id, event.observed === undefined ? event.status : 'observed')
     this.lastFindingMs = event.t
   }

@@ -32,10 +32,11 @@ export function findingArticle(finding: FindingSummary, summary: RunSummary, fol
   const { id, mismatch, blame } = finding
   const [tone, glyph] = isCounted(finding) ? ['fail', '✗'] : ['info', '?']
   const right =
-    finding.subjectAlone || hasNoReference(summary)
+    finding.subjectAlone || blame === 'upstream' || hasNoReference(summary)
       ? 'expected'
       : html`<span>reference</span> <b>${targetText(summary.reference)}</b>`
-  const tested = html`<span>subject</span> <b>${targetText(summary.subject)}</b>`
+  const role = blame === 'upstream' ? 'reference' : 'subject'
+  const tested = html`<span>${role}</span> <b>${targetText(summary[role])}</b>`
   const smallest = caseBlock(finding.case, `findings/${id}/case.sql`)
   const original = caseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
   const source = describeExpectedSource(mismatch)

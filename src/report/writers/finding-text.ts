@@ -25,17 +25,19 @@ export function findingText(finding: FindingSummary, summary: RunSummary): reado
 
 /** What is right and what the subject answered. Without a reference, an oracle says what is right. */
 export function answerLines(
-  { mismatch, subjectAlone }: FindingSummary,
+  { mismatch, subjectAlone, blame }: FindingSummary,
   summary: RunSummary,
 ): readonly string[] {
   const { reference, subject } = sideBySide(mismatch.reference, mismatch.subject)
   const source = describeExpectedSource(mismatch)
   return [
-    subjectAlone || hasNoReference(summary)
+    subjectAlone || blame === 'upstream' || hasNoReference(summary)
       ? 'expected'
       : `reference  ${targetText(summary.reference)}`,
     ...valueLines(reference),
-    `subject    ${targetText(summary.subject)}`,
+    blame === 'upstream'
+      ? `reference  ${targetText(summary.reference)}`
+      : `subject    ${targetText(summary.subject)}`,
     ...valueLines(subject),
     ...(source === undefined ? [] : [source]),
   ]
