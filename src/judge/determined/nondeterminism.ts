@@ -24,15 +24,15 @@ export interface Nondeterminism {
   readonly whole?: Determined
 }
 
-export interface NondeterministicColumn {
+export interface NondeterministicColumn extends Hazard {
   readonly index: number
-  readonly rule: CellRule
-  readonly because: string
 }
 
 interface Hazard {
   readonly rule: CellRule
   readonly because: string
+  /** The cause is the order of tied rows in a window. */
+  readonly isWindow?: boolean
 }
 
 /** In a SELECT item this affects the item's columns; elsewhere it affects the whole result. */
@@ -100,7 +100,11 @@ function itemHazard(item: Tokens, { unstable, isProven }: UnstableCallSearch): H
   if (!first) return undefined
   const because = reasonOf(first)
   if (first.kind === 'float') return { rule: widest(calls, first.rule), because }
-  return { rule: first.isWhole && item.length > 0 ? first.rule : 'any', because }
+  return {
+    rule: first.isWhole && item.length > 0 ? first.rule : 'any',
+    because,
+    isWindow: first.kind === 'window',
+  }
 }
 
 const WEIGHTS = { float: 0, gathered: 1, estimate: 2, chosen: 3, window: 4 } as const

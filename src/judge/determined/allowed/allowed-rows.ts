@@ -7,6 +7,7 @@ import { statementKind } from '../../../sql/statement-kind.js'
 import { notAllowed, unlistedRows } from '../../rows/allowed-rows.js'
 import { nondeterministicColumns } from '../nondeterminism.js'
 import { type QueryShape, queryShape } from '../query-shape.js'
+import { hasOnlyEqualTies } from './equal-ties.js'
 import { type AskReference, rowsAroundCut, rowsOfDistinctOn } from './ties.js'
 import { valuesToChooseFrom } from './values.js'
 
@@ -37,6 +38,9 @@ export async function allowedRows(
     const parts = isCut(shape, reference) ? await rowsAroundCut(query, by.ask) : undefined
     return parts && checked(parts, reference)
   }
+  const only = columns.length === 1 ? columns[0] : undefined
+  if (only?.isWindow && (await hasOnlyEqualTies(query, only.index, by.ask)))
+    return { parts: [{ from: 0, to: reference.rows.length, rows: reference.rows }] }
   const loose = new Set(columns.map(({ index }) => index))
   const values = await valuesToChooseFrom(query, loose, by.ask)
   if (!values) return undefined

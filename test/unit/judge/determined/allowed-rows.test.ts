@@ -299,3 +299,23 @@ test('additional queries draw no numbers from a sequence', async () => {
   ])
   expect(reference.records.map(({ allowed }) => allowed)).toEqual(Array(4).fill(undefined))
 })
+
+test.each([
+  'sum(doors) OVER (PARTITION BY doors ROWS UNBOUNDED PRECEDING) AS x FROM cars',
+  'sum(doors) OVER (ORDER BY doors DESC ROWS 1 PRECEDING) AS x, doors FROM cars ORDER BY x',
+  'count(*) OVER (ROWS BETWEEN CURRENT ROW AND 2 FOLLOWING) AS x FROM cars',
+  'max(doors) OVER (PARTITION BY colour ORDER BY doors ROWS 1 PRECEDING) AS x, colour FROM cars',
+])('compares the values of a ROWS frame whose tied rows are equal: %s', async (query) => {
+  const { rows, judge } = await ask(`SELECT ${query}`)
+  expect(judge(query.endsWith('BY x') ? rows : rows.toReversed()).kind).toBe('agree')
+  expect(judge(rows.map((row) => row.with(0, rows[0]?.[0] ?? null))).kind).toBe('mismatch')
+})
+
+test.each([
+  'sum(doors) OVER (PARTITION BY colour ROWS UNBOUNDED PRECEDING) FROM cars',
+  'sum(doors) OVER (ORDER BY doors ROWS UNBOUNDED PRECEDING), owner FROM cars',
+  'count(*) OVER (ORDER BY colour ROWS doors PRECEDING) FROM cars',
+  'count(*) FILTER (doors > 2) OVER (ORDER BY colour ROWS 1 PRECEDING) FROM cars',
+])('does not fix the values of a ROWS frame whose tied rows differ: %s', async (query) => {
+  expect((await ask(`SELECT ${query}`)).allowed?.parts).toBeUndefined()
+})
