@@ -1,7 +1,8 @@
 import type { CellRule } from '../../src/building-blocks.js'
-import type { Draft, Relation } from './draft.js'
-import { drawCondition, drawExpression, type Scope, safely, scopeOf } from './expressions.js'
-import { type Form, vocabulary } from './functions/forms.js'
+import { drawOperand, drawPredicate } from './conditions.js'
+import { type Draft, drawOrder, type Relation, scopeIn, uses } from './draft.js'
+import { drawExpression, type Named, pickOverload, type Scope, safely } from './expressions.js'
+import type { Form } from './functions/forms.js'
 import { AGGREGATING } from './functions/notes.js'
 import { CONSTANTS, QUERY_TYPES } from './functions/types.js'
 
@@ -20,6 +21,9 @@ const UNSORTED = /^json_group_.*$/
 /** Rounding errors of sums are far below this: the values that they add are below 100. */
 const TOLERANCE: CellRule = { absolute: 0.000_001 }
 
+/** A list in a window has up to this many elements for each row. */
+const LIST_ROWS_MAX = 20
+
 function determinismOf({ name, holes }: Form): Determinism {
   if (ESTIMATES.test(name) || UNSORTED.test(name)) return 'estimate'
   if (RATIOS.test(name)) return 'ratio-of-floats'
@@ -34,28 +38,64 @@ export interface Aggregate {
   readonly type: string | undefined
   readonly hasEdges: boolean
   /** How its values are compared if not exactly. */
-  readonly rule: CellRule | undefined
+  readonly rule?: CellRule | undefined
 }
 
 /** Draws an aggregate over the rows of a relation. With `isExact`, only one that has one right value. */
 export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): Aggregate {
-  const { dice } = draft
-  const scope = scopeOf(from.columns)
+  const { world, dice } = draft
+  const scope = scopeIn(world, from.columns)
   for (;;) {
-    const form = dice.pick(dice.pick(vocabulary().aggregates))
+    if (dice.chance(isExact ? 3 : 1, 6)) {
+      const common = drawCommonAggregate(draft, from.columns)
+      return { ...common, sql: `${common.sql}${drawFilter(draft, from.columns)}` }
+    }
+    const form = pickOverload(dice.pick(scope.vocabulary.aggregates), scope, dice)
+    if (isExact && (form.isWide || !form.returns)) continue
     const determinism = determinismOf(form)
     const needsOrder = determinism === 'by-order'
     if (isExact && determinism !== 'exact' && !(needsOrder && from.keys)) continue
     const call = callOf(draft, form, scope)
     if (call === undefined) continue
     const isOrdered = needsOrder && from.keys !== undefined
-    const order = isOrdered && from.keys?.length ? ` ORDER BY ${from.keys.join(', ')}` : ''
+    const order = isOrdered && from.keys?.length ? ` ${drawOrder(from.keys, dice)}` : ''
     const rule = isOrdered ? undefined : ruleOf(determinism)
     const sql = order ? `${call.slice(0, -1)}${order})` : call
-    const filter = dice.chance(1, 6) ? ` FILTER (WHERE ${drawCondition(scope, 1, dice)})` : ''
+    const filter = drawFilter(draft, from.columns)
     const type = form.isWide ? undefined : form.returns
     return { sql: `${sql}${isPlainCall(form) ? filter : ''}`, type, hasEdges: true, rule }
   }
+}
+
+/** Draws one of the aggregates that optimizers have special rules for. */
+export function drawCommonAggregate(draft: Draft, columns: readonly Named[]): Named {
+  const { dice } = draft
+  const value = drawOperand(draft, columns)
+  const argument = `${dice.chance(1, 4) ? 'DISTINCT ' : ''}${value.sql}`
+  const call = (sql: string, type: string): Named => ({ sql, type, hasEdges: value.hasEdges })
+  const calls = [call('count(*)', 'i64'), call(`count(${argument})`, 'i64')]
+  if (QUERY_TYPES.get(value.type)?.isExact) {
+    calls.push(call(`min(${argument})`, value.type), call(`max(${argument})`, value.type))
+    if (
+      QUERY_TYPES.has(`${value.type}[]`) &&
+      columns.includes(value) &&
+      draft.world.tables.every(({ rows }) => rows <= LIST_ROWS_MAX)
+    )
+      calls.push({
+        sql: `list(${argument} ${drawOrder([value.sql], dice)})`,
+        type: `${value.type}[]`,
+        hasEdges: true,
+      })
+  }
+  if (/^i(?:8|16|32|64)$/.test(value.type)) {
+    const sum = call(`sum(${argument})`, 'i128')
+    calls.push(sum, sum)
+  }
+  return dice.pick(calls)
+}
+
+export function drawFilter(draft: Draft, columns: readonly Named[]): string {
+  return draft.dice.chance(1, 6) ? ` FILTER (WHERE ${drawPredicate(draft, columns, 0)})` : ''
 }
 
 /** Macros over aggregates take no FILTER and no OVER. */
@@ -70,19 +110,25 @@ function ruleOf(determinism: Determinism): CellRule | undefined {
 }
 
 /** No aggregate can be inside of TRY, so one that fails for limits of types gets only columns without them. */
-export function callOf({ dice }: Draft, form: Form, scope: Scope): string | undefined {
+export function callOf(draft: Draft, form: Form, scope: Scope): string | undefined {
+  const { dice } = draft
   const { texts, holes, fails } = form
   let sql = texts[0] ?? ''
   for (const [at, hole] of holes.entries()) {
     const constants = CONSTANTS[hole]
     if (constants) sql += dice.pick(constants)
     else if (fails === 'never' && hole !== 'f64') {
-      const argument = drawExpression(hole, scope, dice.below(3), dice)
+      const argument = drawExpression(
+        hole,
+        scope,
+        uses(draft, 'functions') ? dice.below(3) : 0,
+        dice,
+      )
       // DuckDB 1.5.6 fails with an internal error for some constants in an aggregate with ORDER BY.
       if (argument.isConstant && BY_ORDER.test(form.name)) return undefined
       sql += safely(argument)
     } else {
-      const plain = scope.get(hole)?.filter(({ hasEdges }) => !hasEdges) ?? []
+      const plain = scope.byType.get(hole)?.filter(({ hasEdges }) => !hasEdges) ?? []
       if (plain.length === 0) return undefined
       sql += dice.pick(plain).sql
     }

@@ -1,34 +1,54 @@
 import { type Dice, reach } from '../../src/building-blocks.js'
-import type { Named } from './expressions.js'
+import { type Named, type Scope, scopeOf } from './expressions.js'
+import { isExact } from './functions/types.js'
+import type { Construct } from './swarm.js'
 import type { Column, World } from './world.js'
 
+/** The position in a statement at which a query is generated. */
 export interface Draft {
   readonly world: World
   readonly dice: Dice
-  readonly withs: CommonTable[]
-  aliases: number
+  /** The visible CTEs. Their `sql` is their name. */
+  readonly ctes: readonly Block[]
+  /** The columns of enclosing queries, for correlation. */
+  readonly outer: readonly Named[]
+  /** Shared by the whole statement. */
+  readonly used: { aliases: number }
 }
 
-interface CommonTable {
-  readonly name: string
-  readonly definition: string
-  readonly columns: readonly Column[]
-  readonly keys: readonly string[] | undefined
-  readonly rows: number
-}
+/** Nesting stops at this many relations, which keeps statements readable and fast. */
+const ALIASES_MAX = 6
 
 export function newDraft(world: World, dice: Dice): Draft {
-  return { world, dice, withs: [], aliases: 0 }
+  return { world, dice, ctes: [], outer: [], used: { aliases: 0 } }
 }
 
-/** An alias that nothing else in the statement has, so that a subquery can name the columns around it. */
-export function freshAlias(draft: Draft): string {
-  draft.aliases += 1
-  return draft.aliases === 1 ? 'a' : `a${draft.aliases}`
+/** Makes columns visible to a subquery. Decorrelation merges equal values, so they must be identical. */
+export function correlate(draft: Draft, columns: readonly Named[]): Draft {
+  return { ...draft, outer: [...draft.outer, ...columns.filter(isExact)] }
+}
+
+/** Returns an alias that is unique in the statement. */
+export function freshAlias({ used }: Draft): string {
+  used.aliases += 1
+  return used.aliases === 1 ? 'a' : `a${used.aliases}`
+}
+
+export function canNest({ used }: Draft, depth: number): boolean {
+  return depth > 0 && used.aliases < ALIASES_MAX
+}
+
+/** Decides whether to use a construct: one time in `odds`, if the case enables it. */
+export function uses({ world, dice }: Draft, construct: Construct, odds = 1): boolean {
+  return world.swarm.constructs.has(construct) && dice.chance(1, odds)
 }
 
 export function covers({ world }: Draft, feature: string): void {
   reach(world, feature)
+}
+
+export function scopeIn({ swarm }: World, columns: readonly Named[]): Scope {
+  return scopeOf(columns, swarm.vocabulary)
 }
 
 export interface Relation {
@@ -37,21 +57,31 @@ export interface Relation {
   readonly columns: readonly Named[]
   /** Columns that no two rows share, so that ORDER BY them is a total order. */
   readonly keys: readonly string[] | undefined
+  /** An upper estimate. */
   readonly rows: number
 }
 
-/** A complete SELECT whose rows are determined, though not their order, so that it can stand anywhere. */
+/** A query whose result is determined as a multiset, so that it can be nested anywhere. */
 export interface Block {
   readonly sql: string
   /** Their `sql` is the name that the SELECT gives them. */
   readonly columns: readonly Column[]
   readonly keys: readonly string[] | undefined
   readonly rows: number
+  /** It ends with an ORDER BY under which only identical rows tie. */
+  readonly isSorted?: boolean
 }
 
-export function withTables({ withs }: Draft, sql: string): string {
-  if (withs.length === 0) return sql
-  const isRecursive = withs.some(({ definition }) => definition.includes('UNION ALL SELECT n + 1'))
-  const list = withs.map(({ definition }) => definition).join(', ')
-  return `WITH ${isRecursive ? 'RECURSIVE ' : ''}${list} ${sql}`
+/** Names select items x0, x1 and so on. */
+export function nameItems(items: readonly Named[]): { list: string; columns: readonly Column[] } {
+  return {
+    list: items.map(({ sql }, at) => `${sql} AS x${at}`).join(', '),
+    columns: items.map(({ type, hasEdges }, at) => ({ sql: `x${at}`, type, hasEdges })),
+  }
+}
+
+const DIRECTIONS = ['', '', ' DESC', ' NULLS FIRST', ' DESC NULLS LAST', ' DESC NULLS FIRST']
+
+export function drawOrder(terms: readonly string[], dice: Dice): string {
+  return `ORDER BY ${terms.map((term) => `${term}${dice.pick(DIRECTIONS)}`).join(', ')}`
 }

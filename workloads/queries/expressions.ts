@@ -1,5 +1,11 @@
 import type { Dice } from '../../src/building-blocks.js'
-import { type Form, type Looseness, loosenessOf, vocabulary } from './functions/forms.js'
+import {
+  type Form,
+  type Looseness,
+  loosenessOf,
+  type Vocabulary,
+  vocabulary,
+} from './functions/forms.js'
 import { CONSTANTS, literalOf, QUERY_TYPES, type QueryType } from './functions/types.js'
 
 /** Something that an expression can name: a column, or a parameter of a macro. */
@@ -8,27 +14,21 @@ export interface Named {
   readonly type: string
   /** Whether it may hold limits of its type, at which some functions fail. */
   readonly hasEdges: boolean
+  /** It contains an aggregate or a window function, which TRY does not accept. */
+  readonly rejectsTry?: boolean
 }
 
-export type Scope = ReadonlyMap<string, readonly Named[]>
-
-const scopes = new WeakMap<readonly Named[], Scope>()
-
-/** The scope is made once for each list of columns, because a query draws several expressions over them. */
-export function scopeOf(all: readonly Named[]): Scope {
-  const known = scopes.get(all) ?? newScope(all)
-  scopes.set(all, known)
-  return known
+/** The columns and functions that an expression can use. */
+export interface Scope {
+  readonly byType: ReadonlyMap<string, readonly Named[]>
+  readonly vocabulary: Vocabulary
+  readonly rejectsTry: boolean
 }
 
-function newScope(all: readonly Named[]): Scope {
-  const scope = new Map<string, Named[]>()
-  for (const one of all) {
-    const same = scope.get(one.type)
-    if (same) same.push(one)
-    else scope.set(one.type, [one])
-  }
-  return scope
+export function scopeOf(all: readonly Named[], available: Vocabulary = vocabulary()): Scope {
+  const byType = new Map<string, readonly Named[]>()
+  for (const one of all) byType.set(one.type, [...(byType.get(one.type) ?? []), one])
+  return { byType, vocabulary: available, rejectsTry: all.some((one) => one.rejectsTry) }
 }
 
 export interface Expression extends Named {
@@ -37,10 +37,29 @@ export interface Expression extends Named {
 }
 
 export function drawExpression(type: string, scope: Scope, depth: number, dice: Dice): Expression {
-  const forms = depth > 0 ? vocabulary().returning.get(type) : undefined
+  const forms = depth > 0 ? scope.vocabulary.returning.get(type) : undefined
   if (!forms || dice.chance(1, 6)) return leaf(type, scope, dice)
-  const drawn = calling(dice.pick(dice.pick(forms)), scope, depth - 1, dice)
-  return drawn.isRisky && drawn.isConstant ? leaf(type, scope, dice) : drawn
+  const drawn = calling(pickOverload(dice.pick(forms), scope, dice), scope, depth - 1, dice)
+  return canGuard(drawn, scope) ? drawn : leaf(type, scope, dice)
+}
+
+/** Prefers an overload that can take a column, because calls on constants are folded away. */
+export function pickOverload(forms: readonly Form[], { byType }: Scope, dice: Dice): Form {
+  const fitting = forms.filter(({ holes }) => holes.some((hole) => byType.has(hole)))
+  return dice.pick(fitting.length > 0 && dice.chance(7, 8) ? fitting : forms)
+}
+
+/** Draws a call of any function that accepts the column's type. */
+export function drawCallOn(column: Named, scope: Scope, dice: Dice): Expression {
+  const forms = scope.vocabulary.accepting.get(column.type)
+  if (!forms) return column
+  const call = calling(dice.pick(dice.pick(forms)), scope, dice.pick([0, 0, 0, 1]), dice)
+  return canGuard(call, scope) ? call : column
+}
+
+/** DuckDB 1.5.6 cannot execute every TRY of a constant. */
+function canGuard({ isRisky, isConstant }: Expression, { rejectsTry }: Scope): boolean {
+  return !isRisky || !(isConstant || rejectsTry)
 }
 
 export function calling(form: Form, scope: Scope, depth: number, dice: Dice): Expression {
@@ -77,13 +96,13 @@ export function calling(form: Form, scope: Scope, depth: number, dice: Dice): Ex
 }
 
 function leaf(type: string, scope: Scope, dice: Dice): Expression {
-  const named = scope.get(type)
+  const named = scope.byType.get(type)
   return named && !dice.chance(1, 8) ? dice.pick(named) : literal(type, dice)
 }
 
 /** A column of this type, or a constant, always the same. */
 function plain(type: string, scope: Scope): string {
-  return scope.get(type)?.[0]?.sql ?? LITERALS.get(type)?.usual[0]?.sql ?? 'NULL'
+  return scope.byType.get(type)?.[0]?.sql ?? LITERALS.get(type)?.usual[0]?.sql ?? 'NULL'
 }
 
 /** A constant: in one of eight cases a limit of its type, and rarely NULL. */
@@ -123,6 +142,11 @@ export function safely({ sql, isRisky }: Expression): string {
   return isRisky ? `TRY(${sql})` : sql
 }
 
+/** Like `safely`, but keeps the type. */
+export function guard(expression: Expression): Named {
+  return { sql: safely(expression), type: expression.type, hasEdges: expression.hasEdges }
+}
+
 export function drawCondition(scope: Scope, depth: number, dice: Dice): string {
   return safely(drawExpression('bool', scope, depth, dice))
 }
@@ -137,8 +161,10 @@ export interface Item {
 
 /** Each function as often as every other. DuckDB 1.5.6 cannot execute every TRY of a constant. */
 export function drawItem(scope: Scope, depth: number, dice: Dice): Item {
-  const { scalars, collations, syntax } = vocabulary()
-  const forms = dice.pick(dice.chance(1, 30) ? collations : dice.chance(1, 5) ? syntax : scalars)
+  const { scalars, collations, syntax } = scope.vocabulary
+  const forms = dice.pick(
+    collations.length > 0 && dice.chance(1, 30) ? collations : dice.chance(1, 5) ? syntax : scalars,
+  )
   const form = dice.pick(forms)
   const call = calling({ ...form, isWide: false }, scope, depth, dice)
   if (call.isRisky && call.isConstant) return drawItem(scope, depth, dice)

@@ -1,7 +1,9 @@
 import { type Aggregate, drawAggregate } from './aggregates.js'
-import { covers, type Draft, type Relation } from './draft.js'
-import { drawExpression, type Named, scopeOf } from './expressions.js'
-import { QUERY_TYPES } from './functions/types.js'
+import { drawOperand, drawPredicate } from './conditions.js'
+import { covers, type Draft, type Relation, uses } from './draft.js'
+import type { Named } from './expressions.js'
+import { isExact } from './functions/types.js'
+import { drawSome } from './swarm.js'
 
 interface Grouping {
   /** The columns to select: the keys first, and then the aggregates. */
@@ -12,82 +14,81 @@ interface Grouping {
   readonly rows: number
 }
 
+interface GroupingOptions {
+  /** Allows only aggregates with a single correct value. */
+  readonly isExact: boolean
+  /** Allows GROUP BY ALL, which needs exactly these items in the select list. */
+  readonly allowsAll: boolean
+}
+
 const AGGREGATES_MAX = 3
 const GROUPS_MAX = 500
 
-/** Draws aggregates over all rows, or over groups. With `isExact`, only aggregates with one right value. */
-export function drawGrouping(
-  draft: Draft,
-  from: Relation,
-  { isExact }: { readonly isExact: boolean },
-): Grouping {
+/** Draws aggregates over all rows, or over groups. */
+export function drawGrouping(draft: Draft, from: Relation, options: GroupingOptions): Grouping {
   const { dice } = draft
   const count = 1 + dice.below(AGGREGATES_MAX)
-  const aggregates = Array.from({ length: count }, () => drawAggregate(draft, from, isExact))
-  if (dice.chance(1, 5)) {
+  const aggregates = Array.from({ length: count }, () =>
+    drawAggregate(draft, from, options.isExact),
+  )
+  const by = dice.chance(1, 4) ? [] : drawKeys(draft, from)
+  const having = dice.chance(1, 4) ? drawHaving(draft, from, by) : ''
+  if (by.length === 0) {
     covers(draft, 'aggregate')
-    return { items: aggregates, clause: '', keys: [], rows: 1 }
+    return { items: aggregates, clause: having, keys: [], rows: 1 }
   }
-  const by = drawKeys(draft, from)
-  const items = [
-    ...by.map(({ sql, type, hasEdges }) => ({ sql, type, hasEdges, rule: undefined })),
-    ...aggregates,
-  ]
-  const having = dice.chance(1, 5) ? ` HAVING ${havingOf(draft, from)}` : ''
-  const clause = ` GROUP BY ${clauseOf(draft, by)}`
-  const hasSets = clause.includes('(') && /(?:ROLLUP|CUBE|SETS) \(/.test(clause)
-  return {
-    items,
-    clause: `${clause}${having}`,
-    keys: hasSets ? undefined : by.map((_, at) => at),
-    rows: hasSets ? from.rows * 2 : from.rows,
+  const terms = by.map(({ sql }) => sql)
+  const items: Aggregate[] = [...by, ...aggregates]
+  if (!uses(draft, 'grouping-sets', 2)) {
+    covers(draft, 'group-by')
+    const list = options.allowsAll && !having && dice.chance(1, 6) ? 'ALL' : terms.join(', ')
+    return {
+      items,
+      clause: ` GROUP BY ${list}${having}`,
+      keys: by.map((_, at) => at),
+      rows: from.rows,
+    }
   }
+  covers(draft, 'grouping-sets')
+  if (dice.chance(1, 3))
+    items.push({ sql: `GROUPING(${dice.pick(terms)})`, type: 'i64', hasEdges: false })
+  const clause = ` GROUP BY ${drawSets(draft, terms)}${having}`
+  return { items, clause, keys: undefined, rows: from.rows * 2 * by.length + 1 }
 }
 
-/** Columns or expressions whose equal values are identical, so that it does not matter which one a group shows. */
+/** Draws keys whose equal values are identical, so that it does not matter which one a group shows. */
 function drawKeys(draft: Draft, from: Relation): readonly Named[] {
   const { dice } = draft
   // Thousands of groups take long, and their rows are not returned anyway.
   const isKey = ({ sql }: Named) => from.rows > GROUPS_MAX && from.keys?.includes(sql) === true
-  const exact = from.columns.filter((one) => QUERY_TYPES.get(one.type)?.isExact && !isKey(one))
-  const count = 1 + dice.below(2)
-  const keys = Array.from({ length: count }, (): Named => {
-    if (exact.length > 0 && dice.chance(3, 4)) return dice.pick(exact)
-    const type = dice.pick(['i32', 'text', 'bool', 'date', 'i64'])
-    const value = drawExpression(type, scopeOf(from.columns), 2, dice)
-    // DuckDB 1.5.6 fails with an internal error where it removes a column that is grouped by TRY(...).
-    return value.isRisky ? dice.pick(from.columns) : value
+  const columns = from.columns.filter((column) => isExact(column) && !isKey(column))
+  return drawSome(columns, dice.pick([1, 1, 2, 2, 3]), dice).map((column) => {
+    const key = dice.chance(1, 2) ? drawOperand(draft, [column]) : column
+    // A constant would be a position. DuckDB 1.5.6 fails with an internal error on unused TRY keys.
+    return isExact(key) && key.sql.includes(column.sql) && !key.sql.startsWith('TRY(')
+      ? key
+      : column
   })
-  const found = new Map(keys.map((key) => [key.sql, key]))
-  const named = [...found.values()].filter(
-    ({ sql, type }) => sql.includes('.') && QUERY_TYPES.get(type)?.isExact,
-  )
-  // A constant cannot be a key: GROUP BY 1 means the first column.
-  return named.length > 0
-    ? named
-    : [{ sql: `(${from.columns[0]?.sql} IS NULL)`, type: 'bool', hasEdges: false }]
 }
 
-function clauseOf(draft: Draft, by: readonly Named[]): string {
-  const { dice } = draft
-  const list = by.map(({ sql }) => sql).join(', ')
-  if (!dice.chance(1, 4)) {
-    covers(draft, 'group-by')
-    return dice.chance(1, 6) ? 'ALL' : list
-  }
-  covers(draft, 'grouping-sets')
+function drawSets({ dice }: Draft, terms: readonly string[]): string {
+  const list = terms.join(', ')
+  const subset = () => `(${terms.filter(() => dice.chance(1, 2)).join(', ')})`
   return dice.pick([
     `ROLLUP (${list})`,
     `CUBE (${list})`,
-    `GROUPING SETS (${by.map(({ sql }) => `(${sql})`).join(', ')}, ())`,
+    `${dice.pick(terms)}, ROLLUP (${list})`,
+    `GROUPING SETS (${terms.map((term) => `(${term})`).join(', ')}, ${subset()})`,
+    `GROUPING SETS (${subset()}, (${list}), ${subset()})`,
   ])
 }
 
-function havingOf({ dice }: Draft, { columns }: Relation): string {
-  const column = dice.pick(columns)
-  return dice.pick([
-    'count(*) > 1',
-    `count(${column.sql}) >= 1`,
-    `count(DISTINCT ${column.sql}) < 3`,
-  ])
+function drawHaving(draft: Draft, from: Relation, by: readonly Named[]): string {
+  const { sql, type = '-', hasEdges } = drawAggregate(draft, from, true)
+  const operands = [...by.filter((key) => from.columns.includes(key)), { sql, type, hasEdges }]
+  return ` HAVING ${drawPredicate(
+    draft,
+    operands.map((one) => ({ ...one, rejectsTry: true })),
+    1,
+  )}`
 }

@@ -1,91 +1,186 @@
-import { covers, type Draft, type Relation } from './draft.js'
-import { drawCondition, type Named, scopeOf } from './expressions.js'
+import { drawBlock } from './blocks.js'
+import { drawLink, drawPeer, drawPredicate, listPairs } from './conditions.js'
+import { correlate, covers, type Draft, freshAlias, type Relation, uses } from './draft.js'
+import type { Named } from './expressions.js'
+import { isExact } from './functions/types.js'
+import { aliased } from './relations.js'
+import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
+import type { Construct } from './swarm.js'
 
-/** The most pairs of rows that a join without an equality may look at. */
+/** The most pairs of rows that a join may compare, unless it is on a key. */
 const PAIRS_MAX = 2500
+const CORRELATED_PAIRS_MAX = 200
 
-const KINDS = [
-  'JOIN',
-  'JOIN',
-  'LEFT JOIN',
-  'LEFT JOIN',
-  'RIGHT JOIN',
-  'FULL JOIN',
-  'SEMI JOIN',
-  'ANTI JOIN',
+interface Sides {
+  readonly left: Relation
+  readonly right: Relation
+  readonly depth: number
+}
+
+/** Returns undefined if the sides do not suit this kind of join. */
+type Join = (draft: Draft, sides: Sides) => Relation | undefined
+
+const JOINS: readonly (readonly [Construct, Join])[] = [
+  ['inner-join', joinOn(['JOIN'])],
+  ['left-join', joinOn(['LEFT JOIN'])],
+  ['right-join', joinOn(['RIGHT JOIN'])],
+  ['full-join', joinOn(['FULL JOIN'])],
+  ['semi-join', joinOn(['SEMI JOIN', 'ANTI JOIN'])],
+  ['cross-join', joinCross],
+  ['asof-join', joinAsOf],
+  ['newer-join', joinNearest],
+  ['newer-join', joinByType],
 ]
 
-export function joined(draft: Draft, left: Relation, right: Relation): Relation | undefined {
-  const { dice } = draft
-  const pairs = pairsOf(left, right)
-  const key = pairOfKeys(left, right)
-  if (pairs > PAIRS_MAX && !key) return undefined
-  if (pairs <= PAIRS_MAX && dice.chance(1, 8)) return crossed(draft, left, right)
-  if (right.keys?.length === 1 && dice.chance(1, 8))
-    return asOf(draft, left, right) ?? crossedIf(draft, left, right)
-  const on = pairs > PAIRS_MAX ? key : condition(draft, left, right)
-  if (on === undefined) return crossedIf(draft, left, right)
-  const kind = dice.pick(KINDS)
-  covers(draft, `join-${kind.split(' ')[0]?.toLowerCase()}`)
-  const sql = `${left.sql} ${kind} ${right.sql} ON ${on}`
-  if (kind === 'SEMI JOIN' || kind === 'ANTI JOIN') return { ...left, sql }
-  const rows = pairs > PAIRS_MAX ? left.rows + right.rows : pairs
-  return { sql, columns: [...left.columns, ...right.columns], keys: bothKeys(left, right), rows }
+export function drawJoin(draft: Draft, sides: Sides): Relation | undefined {
+  const enabled = JOINS.filter(([construct]) => uses(draft, construct))
+  const joined = enabled.length > 0 ? draft.dice.pick(enabled)[1](draft, sides) : undefined
+  return joined ?? joinOn(['JOIN', 'LEFT JOIN'])(draft, sides)
+}
+
+function combine({ left, right }: Sides, kind: string, condition: string): Relation {
+  const sql = `${left.sql} ${kind} ${right.sql}${condition}`
+  if (/SEMI|ANTI/.test(kind)) return { ...(kind.includes('RIGHT') ? right : left), sql }
+  // In a full join, unmatched rows of both sides can have all keys NULL.
+  const keys =
+    left.keys && right.keys && !kind.includes('FULL') ? [...left.keys, ...right.keys] : undefined
+  return { sql, columns: [...left.columns, ...right.columns], keys, rows: countPairs(left, right) }
 }
 
 /** An empty side counts as one row, because an outer join keeps all rows of the other side. */
-function pairsOf(left: Relation, right: Relation): number {
+function countPairs(left: Relation, right: Relation): number {
   return Math.max(1, left.rows) * Math.max(1, right.rows)
 }
 
-function crossedIf(draft: Draft, left: Relation, right: Relation): Relation | undefined {
-  return pairsOf(left, right) <= PAIRS_MAX ? crossed(draft, left, right) : undefined
+function isSmall({ outer }: Draft, { left, right }: Sides): boolean {
+  return countPairs(left, right) <= (outer.length > 0 ? CORRELATED_PAIRS_MAX : PAIRS_MAX)
 }
 
-function crossed(draft: Draft, left: Relation, right: Relation): Relation {
+function joinOn(kinds: readonly string[]): Join {
+  return (draft, sides) => {
+    const { left, right, depth } = sides
+    const kind = draft.dice.pick(kinds)
+    covers(draft, `join-${kind.split(' ')[0]?.toLowerCase()}`)
+    if (isSmall(draft, sides)) {
+      const joined = combine(sides, kind, drawOn(draft, sides))
+      const hasSubquery =
+        kind === 'JOIN' && canUseSubquery(draft, joined, depth) && draft.dice.chance(1, 4)
+      return hasSubquery
+        ? { ...joined, sql: `${joined.sql} AND ${drawSubqueryTest(draft, joined, depth)}` }
+        : joined
+    }
+    const pairs = listPairs(left.columns, right.columns).filter(
+      ([one, other]) => isUnique(left, [one]) || isUnique(right, [other]),
+    )
+    if (pairs.length === 0) return undefined
+    const [one, other] = draft.dice.pick(pairs)
+    return {
+      ...combine(sides, kind, ` ON ${one.sql} = ${other.sql}`),
+      rows: left.rows + right.rows,
+    }
+  }
+}
+
+function drawOn(draft: Draft, { left, right }: Sides): string {
+  const { dice } = draft
+  const terms = Array.from({ length: dice.pick([1, 1, 1, 2, 2, 3]) }, (_, at) =>
+    at === 0 || dice.chance(1, 2)
+      ? drawLink(draft, left.columns, right.columns)
+      : drawPredicate(draft, dice.pick([left, right]).columns, 1),
+  )
+  return ` ON ${terms.join(dice.chance(1, 5) ? ' OR ' : ' AND ')}`
+}
+
+function isUnique({ keys }: Relation, columns: readonly Named[]): boolean {
+  return keys?.every((key) => columns.some(({ sql }) => sql === key)) ?? false
+}
+
+/** A join that picks among tied rows exposes only the columns on which they tie. */
+function hideTies(relation: Relation, columns: readonly Named[]): Relation {
+  return isUnique(relation, columns) ? relation : { ...relation, columns, keys: undefined }
+}
+
+function joinCross(draft: Draft, sides: Sides): Relation | undefined {
+  if (!isSmall(draft, sides)) return undefined
   covers(draft, 'join-cross')
-  const rows = pairsOf(left, right)
-  const columns = [...left.columns, ...right.columns]
-  return { sql: `${left.sql} CROSS JOIN ${right.sql}`, columns, keys: bothKeys(left, right), rows }
+  return combine(sides, 'CROSS JOIN', '')
 }
 
-/** Each row with the nearest row before it. Only one row is the nearest, because the other side is read by its key. */
-function asOf(draft: Draft, left: Relation, right: Relation): Relation | undefined {
+function joinAsOf(draft: Draft, sides: Sides): Relation | undefined {
   const { dice } = draft
-  const [key] = right.keys ?? []
-  const at = right.columns.find(({ sql }) => sql === key)
-  const from = left.columns.filter(({ type, hasEdges }) => type === at?.type && !hasEdges)
-  // DuckDB 1.5.6 ends with a fatal error where the nearest JSON is searched for.
-  if (!at || at.type === 'json' || from.length === 0) return undefined
+  const { left, right } = sides
+  // DuckDB 1.5.6 fails with a fatal error on JSON.
+  const ordered = right.columns.filter((column) => isExact(column) && column.type !== 'json')
+  const pairs = listPairs(left.columns, ordered)
+  if (pairs.length === 0) return undefined
   covers(draft, 'join-asof')
-  const kind = dice.pick(['ASOF JOIN', 'ASOF LEFT JOIN'])
-  const sql = `${left.sql} ${kind} ${right.sql} ON ${dice.pick(from).sql} ${dice.pick(['>=', '>', '<=', '<'])} ${key}`
-  return { ...left, sql, columns: [...left.columns, ...right.columns] }
+  const used = Array.from({ length: dice.pick([1, 1, 2]) }, () => dice.pick(pairs))
+  const terms = used.map(([one, other], at) => {
+    const operators = at === 0 ? ['>=', '>', '<=', '<'] : ['=', '=', 'IS NOT DISTINCT FROM']
+    return `${one.sql} ${dice.pick(operators)} ${other.sql}`
+  })
+  const matched = used.map(([, other]) => other)
+  // DuckDB 1.5.6 hangs in ASOF RIGHT and FULL joins with an empty left side.
+  const kind = dice.pick(['', '', 'LEFT ', 'LEFT ', 'SEMI ', 'ANTI '])
+  const visible = { ...sides, right: hideTies(right, matched) }
+  return {
+    ...combine(visible, `ASOF ${kind}JOIN`, ` ON ${terms.join(' AND ')}`),
+    rows: left.rows + right.rows,
+  }
 }
 
-function bothKeys(left: Relation, right: Relation): readonly string[] | undefined {
-  return left.keys && right.keys ? [...left.keys, ...right.keys] : undefined
+function joinNearest(draft: Draft, sides: Sides): Relation | undefined {
+  const { world, dice } = draft
+  const pairs = listPairs(sides.left.columns, sides.right.columns).filter((pair) =>
+    pair.every(({ type }) => type === 'i32'),
+  )
+  if (!world.swarm.sql?.syntax.has('nearest-join') || pairs.length === 0 || !isSmall(draft, sides))
+    return undefined
+  const [one, other] = dice.pick(pairs)
+  // The fraction gives different values different distances.
+  const by = `${dice.pick(['DISTANCE', 'SIMILARITY'])} abs(${one.sql} + 0.25 - ${other.sql})`
+  const nearest = `${dice.pick(['', ' EXACT'])} NEAREST ${1 + dice.below(3)} BY ${by}`
+  return combine(
+    { ...sides, right: hideTies(sides.right, [other]) },
+    dice.pick(['JOIN', 'LEFT JOIN']),
+    nearest,
+  )
 }
 
-/** Two keys of one type, of which each row matches at most one. */
-function pairOfKeys(left: Relation, right: Relation): string | undefined {
-  const [one, other] = [keyColumn(left), keyColumn(right)]
-  return one && other && one.type === other.type ? `${one.sql} = ${other.sql}` : undefined
+function joinByType(draft: Draft, sides: Sides): Relation | undefined {
+  if (!draft.world.swarm.sql?.syntax.has('join-by-type') || !isSmall(draft, sides)) return undefined
+  const type = draft.dice.pick(['RIGHT_SEMI', 'RIGHT_ANTI', 'SEMI', 'ANTI', 'LEFT', 'INNER'])
+  return combine(sides, `JOIN BY (TYPE ${type})`, drawOn(draft, sides))
 }
 
-function keyColumn({ keys, columns }: Relation): Named | undefined {
-  return keys?.length === 1 ? columns.find(({ sql }) => sql === keys[0]) : undefined
-}
-
-function condition(draft: Draft, left: Relation, right: Relation): string {
+export function drawLateralJoin(draft: Draft, left: Relation, depth: number): Relation {
   const { dice } = draft
-  const scope = scopeOf([...left.columns, ...right.columns])
-  const one = dice.pick(left.columns)
-  // Two VARIANTs can only be compared if they hold values of one type.
-  const same = right.columns.filter(({ type }) => type === one.type && type !== 'variant')
-  if (same.length === 0 || dice.chance(1, 6)) return drawCondition(scope, 2, dice)
-  const other = dice.pick(same)
-  const compare = dice.pick(['=', '=', '=', '=', 'IS NOT DISTINCT FROM', '<', '>=', '<>'])
-  const more = dice.chance(1, 4) ? ` AND ${drawCondition(scope, 1, dice)}` : ''
-  return `${one.sql} ${compare} ${other.sql}${more}`
+  covers(draft, 'join-lateral')
+  const right = drawLateralSource(correlate(draft, left.columns), depth)
+  const sides = { left, right, depth }
+  if (countPairs(left, right) > PAIRS_MAX) return left
+  if (dice.chance(1, 2)) return combine(sides, 'LEFT JOIN LATERAL', ' ON true')
+  if (dice.chance(1, 2)) return combine(sides, 'CROSS JOIN LATERAL', '')
+  return combine(sides, 'JOIN LATERAL', drawOn(draft, sides))
+}
+
+function drawLateralSource(draft: Draft, depth: number): Relation {
+  const { dice, outer } = draft
+  if (outer.length === 0 || !uses(draft, 'unnest', 3)) {
+    const block = drawBlock(draft, depth - 1)
+    return aliased(draft, `(${block.sql})`, block)
+  }
+  const [alias, first] = [freshAlias(draft), dice.pick(outer)]
+  const isList = first.type.endsWith('[]')
+  const list = isList ? first.sql : `[${first.sql}, ${drawPeer(draft, first, outer).sql}]`
+  const value = { sql: `${alias}.x`, type: first.type.replace(/\[\]$/, ''), hasEdges: true }
+  const position = { sql: `${alias}.n`, type: 'i64', hasEdges: false }
+  return dice.chance(1, 2)
+    ? { sql: `unnest(${list}) AS ${alias}(x)`, columns: [value], keys: undefined, rows: 3 }
+    : {
+        sql: `unnest(${list}) WITH ORDINALITY AS ${alias}(x, n)`,
+        columns: [value, position],
+        keys: [position.sql],
+        rows: 3,
+      }
 }

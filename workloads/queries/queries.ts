@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import {
+  addStorage,
   type Dice,
   defineWorkload,
   diceOf,
@@ -12,33 +13,44 @@ import { changeRows, define } from './schema/definitions.js'
 import { createTables } from './schema/tables.js'
 import { failures } from './statements/failures.js'
 import { preparedQueries } from './statements/prepared.js'
-import { aggregates, functions, macros, selects, wholeTables } from './statements/selects.js'
+import {
+  aggregates,
+  columnFunctions,
+  functions,
+  macros,
+  selects,
+  wholeTables,
+} from './statements/selects.js'
 import { shapes } from './statements/shapes.js'
 import { anyOfGroup, distinctOn, limit, orderBy } from './statements/ties.js'
+import { queryUncommitted } from './statements/transactions.js'
+import { drawSwarm } from './swarm.js'
 import { draftOf, keep, newWorld, type World } from './world.js'
 
 type Act = (world: World, dice: Dice) => void
 
-const ACTS: readonly (readonly [weight: number, act: Act])[] = [
-  [24, functions],
-  [30, selects],
-  [10, aggregates],
-  [16, shapes],
-  [6, preparedQueries],
-  [3, orderBy],
-  [4, limit],
-  [3, anyOfGroup],
-  [3, distinctOn],
-  [1, macros],
-  [1, wholeTables],
-  [4, changeRows],
-  [2, define],
-  [1, failures],
+/** The weight of each kind of statement in wide cases and in dense cases. */
+const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
+  [30, 0, functions],
+  [6, 20, columnFunctions],
+  [20, 62, selects],
+  [10, 4, aggregates],
+  [10, 3, shapes],
+  [6, 2, preparedQueries],
+  [3, 1, orderBy],
+  [4, 1, limit],
+  [4, 1, anyOfGroup],
+  [3, 1, distinctOn],
+  [1, 0, macros],
+  [1, 0, wholeTables],
+  [4, 2, changeRows],
+  [0, 1, queryUncommitted],
+  [2, 2, define],
+  [2, 0, failures],
 ]
 
-const CHOICES: readonly Act[] = ACTS.flatMap(([weight, act]) =>
-  Array.from({ length: weight }, () => act),
-)
+const WIDE_ACTS = ACTS.flatMap(([weight, , act]) => Array<Act>(weight).fill(act))
+const DENSE_ACTS = ACTS.flatMap(([, weight, act]) => Array<Act>(weight).fill(act))
 
 /** What later statements need, so that it is kept however little it is wanted, unless it is not wanted at all. */
 const CHANGES: ReadonlySet<Act> = new Set([changeRows, define])
@@ -69,7 +81,7 @@ function actAsWanted(
   return false
 }
 
-const QUERIES_MIN = 40
+const QUERIES_MIN = 35
 const QUERIES_SPREAD = 25
 
 export const queries = defineWorkload({
@@ -83,7 +95,7 @@ export const queries = defineWorkload({
   plan: (context) =>
     fc.integer({ min: 0, max: 0x7fff_ffff }).map((salt) => {
       const dice = diceOf(salt)
-      const world = newWorld(context)
+      const world = newWorld(context, drawSwarm(context, dice))
       createTables(world, dice)
       const { wanted } = context
       const act = (draw: () => Act) => {
@@ -91,11 +103,14 @@ export const queries = defineWorkload({
         draw()(world, dice)
         return true
       }
-      for (let changes = 1 + dice.below(3); changes > 0; changes -= 1) act(() => changeRows)
+      for (let changes = dice.below(3); changes > 0; changes -= 1) act(() => changeRows)
       const length = Math.min(QUERIES_MIN + dice.below(QUERIES_SPREAD), context.maxSteps)
       while (world.script.steps.length < length) {
-        if (!act(() => dice.pick(CHOICES))) break
+        if (!act(() => dice.pick(world.swarm.isDense ? DENSE_ACTS : WIDE_ACTS))) break
       }
-      return planFrom(world.script)
+      const plan = planFrom(world.script)
+      // Large tables gain most from compression and several row groups.
+      const odds = plan.features.includes('large-table') ? 2 : 10
+      return dice.chance(1, odds) ? addStorage(plan, context, dice) : plan
     }),
 })

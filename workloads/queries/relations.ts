@@ -1,39 +1,73 @@
 import { drawBlock } from './blocks.js'
-import { covers, type Draft, freshAlias, type Relation } from './draft.js'
-import { drawCondition, literal, type Named, scopeOf } from './expressions.js'
-import { joined } from './joins.js'
+import { NEVER_TRUE } from './conditions.js'
+import {
+  type Block,
+  canNest,
+  covers,
+  type Draft,
+  freshAlias,
+  type Relation,
+  uses,
+} from './draft.js'
+import { literal, type Named } from './expressions.js'
+import { drawJoin, drawLateralJoin } from './joins.js'
+import { OUTER_ROWS_MAX } from './subqueries.js'
 import type { Column } from './world.js'
 
-/** Joins stay below this size, so that a statement takes milliseconds. */
-const JOINS_MAX = 2
-/** A table with more rows is read alone. */
 export const SMALL_ROWS_MAX = 60
+const JOIN_COUNTS = [0, 0, 0, 0, 1, 1, 1, 1, 2, 3]
 
 export function drawFrom(draft: Draft, depth: number): Relation {
-  const { dice } = draft
-  let relation = drawSource(draft, depth)
-  for (let joins = 0; joins < JOINS_MAX && dice.chance(2, 5); joins += 1) {
-    const other = drawSource(draft, Math.max(0, depth - 1))
-    relation = joined(draft, relation, other) ?? relation
+  const first = drawInput(draft, depth)
+  let left = aliased(draft, first.sql, first)
+  for (let joins = draft.dice.pick(JOIN_COUNTS); joins > 0 && canNest(draft, 1); joins -= 1) {
+    if (depth > 0 && left.rows <= OUTER_ROWS_MAX && uses(draft, 'lateral-join', 2)) {
+      left = drawLateralJoin(draft, left, depth)
+      continue
+    }
+    // Repeating a subquery gives the optimizer a common subplan. Window names must be unique.
+    const isRepeated = uses(draft, 'self-join', 3) && !first.sql.includes(' WINDOW ')
+    const right = isRepeated ? aliased(draft, first.sql, first) : drawRightSide(draft, depth)
+    left = drawJoin(draft, { left, right, depth }) ?? left
   }
-  return relation
+  return left
 }
 
-function drawSource(draft: Draft, depth: number): Relation {
-  const { dice, world, withs } = draft
-  if (depth > 0 && dice.chance(1, 3)) {
+function drawRightSide(draft: Draft, depth: number): Relation {
+  const left = drawSource(draft, depth)
+  const join =
+    uses(draft, 'nested-join', 4) &&
+    drawJoin(draft, { left, right: drawSource(draft, 0), depth: 0 })
+  if (!join) return left
+  covers(draft, 'join-nested')
+  return { ...join, sql: `(${join.sql})` }
+}
+
+export function drawSource(draft: Draft, depth: number): Relation {
+  if (uses(draft, 'values', 5)) return listed(draft)
+  const input = drawInput(draft, depth)
+  return aliased(draft, input.sql, input)
+}
+
+/** Draws a table, view, CTE or subquery, without an alias. */
+function drawInput(draft: Draft, depth: number): Block {
+  const { dice, world, ctes, outer } = draft
+  if (uses(draft, 'empty', 10)) {
+    covers(draft, 'provably-empty')
+    const input = drawInput(draft, depth)
+    const clause = dice.chance(1, 4) ? 'LIMIT 0' : `WHERE ${dice.pick(NEVER_TRUE)}`
+    return { ...input, sql: `(SELECT * FROM ${input.sql} AS e ${clause})` }
+  }
+  const isAffordable = ({ rows }: Block) => outer.length === 0 || rows <= OUTER_ROWS_MAX
+  if (ctes.some(isAffordable) && dice.chance(2, 3)) return dice.pick(ctes.filter(isAffordable))
+  if (canNest(draft, depth) && dice.chance(2, 5)) {
     covers(draft, 'subquery-in-from')
     const block = drawBlock(draft, depth - 1)
-    return aliased(draft, `(${block.sql})`, block)
+    return { ...block, sql: `(${block.sql})` }
   }
-  if (withs.length > 0 && dice.chance(1, 2)) {
-    const common = dice.pick(withs)
-    return aliased(draft, common.name, common)
-  }
-  if (dice.chance(1, 12)) return listed(draft)
-  const tables = world.views.length > 0 && dice.chance(1, 5) ? world.views : world.tables
-  const table = dice.pick(tables)
-  return aliased(draft, table.name, table)
+  const tables = world.views.length > 0 && dice.chance(1, 6) ? world.views : world.tables
+  const inputs = tables.map((table) => ({ ...table, sql: table.name }))
+  return dice.pick(inputs.some(isAffordable) ? inputs.filter(isAffordable) : inputs)
 }
 
 export function keyedSource(draft: Draft): Relation {
@@ -76,7 +110,7 @@ function listed(draft: Draft): Relation {
   const { dice } = draft
   const alias = freshAlias(draft)
   const column = (type: string, hasEdges = false) => ({ sql: `${alias}.x`, type, hasEdges })
-  const count = 2 + dice.below(6)
+  const count = 1 + dice.below(5)
   if (dice.chance(1, 3)) {
     covers(draft, 'table-function')
     const call = dice.pick(['range', 'generate_series'])
@@ -100,42 +134,4 @@ function listed(draft: Draft): Relation {
   covers(draft, 'values-list')
   const sql = `(VALUES ${values.map((value) => `(${value})`).join(', ')}) AS ${alias}(x)`
   return { sql, columns, keys: undefined, rows: count }
-}
-
-export function drawWhere(draft: Draft, from: Relation, depth: number): string {
-  const { dice } = draft
-  if (dice.chance(2, 5)) return ''
-  const scope = scopeOf(from.columns)
-  if (depth > 0 && dice.chance(1, 4)) return ` WHERE ${subqueryCondition(draft, from, depth)}`
-  covers(draft, 'filter')
-  return ` WHERE ${drawCondition(scope, 1 + dice.below(2), dice)}`
-}
-
-function subqueryCondition(draft: Draft, from: Relation, depth: number): string {
-  const { dice, world } = draft
-  covers(draft, 'subquery')
-  const small = world.tables.filter(({ rows }) => rows <= SMALL_ROWS_MAX)
-  const outer = dice.pick(from.columns)
-  if (small.length === 0 || from.rows > SMALL_ROWS_MAX * 10) return `${outer.sql} IS NOT NULL`
-  const inner = aliased(draft, ...tableOf(dice.pick(small)))
-  const same = inner.columns.filter(({ type }) => type === 'i32')
-  const [mine, theirs] = [from.columns.find(({ type }) => type === 'i32'), dice.pick(same)]
-  const scope = scopeOf([...inner.columns, ...from.columns])
-  const correlated = drawCondition(scope, depth, dice)
-  if (!mine || !theirs) return `EXISTS (SELECT 1 FROM ${inner.sql} WHERE ${correlated})`
-  const compare = dice.pick(['=', '<', '>=', '<>'])
-  return dice.pick([
-    () => `EXISTS (SELECT 1 FROM ${inner.sql} WHERE ${theirs.sql} ${compare} ${mine.sql})`,
-    () => `NOT EXISTS (SELECT 1 FROM ${inner.sql} WHERE ${correlated})`,
-    () => `${mine.sql} IN (SELECT ${theirs.sql} FROM ${inner.sql})`,
-    () => `${mine.sql} NOT IN (SELECT ${theirs.sql} FROM ${inner.sql} WHERE ${correlated})`,
-    () => `${mine.sql} ${compare} ANY (SELECT ${theirs.sql} FROM ${inner.sql})`,
-    () => `${mine.sql} ${compare} ALL (SELECT ${theirs.sql} FROM ${inner.sql} WHERE ${correlated})`,
-    () =>
-      `${mine.sql} ${compare} (SELECT max(${theirs.sql}) FROM ${inner.sql} WHERE ${correlated})`,
-  ])()
-}
-
-function tableOf<T extends { readonly name: string }>(table: T): [string, T] {
-  return [table.name, table]
 }

@@ -1,101 +1,155 @@
-import { type Aggregate, callOf, isExactForm } from './aggregates.js'
-import { covers, type Draft, type Relation } from './draft.js'
-import { scopeOf } from './expressions.js'
-import { type Form, vocabulary } from './functions/forms.js'
+import type { Dice } from '../../src/building-blocks.js'
+import { callOf, drawCommonAggregate, drawFilter, isExactForm } from './aggregates.js'
+import { drawPeer } from './conditions.js'
+import { covers, type Draft, drawOrder, freshAlias, type Relation, scopeIn } from './draft.js'
+import type { Named } from './expressions.js'
 import { isExact } from './functions/types.js'
+import { drawSome } from './swarm.js'
 
-const FRAMES = [
-  '',
-  '',
-  ' ROWS BETWEEN 1 PRECEDING AND CURRENT ROW',
-  ' ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING',
-  ' ROWS BETWEEN 2 PRECEDING AND 1 FOLLOWING EXCLUDE CURRENT ROW',
-  ' ROWS BETWEEN CURRENT ROW AND 3 FOLLOWING',
-  ' GROUPS BETWEEN 1 PRECEDING AND 1 FOLLOWING',
-  ' GROUPS BETWEEN UNBOUNDED PRECEDING AND CURRENT ROW EXCLUDE TIES',
-  ' RANGE BETWEEN UNBOUNDED PRECEDING AND CURRENT ROW EXCLUDE GROUP',
-]
-/** Frames by the distance of values; the window must then have one numeric sort key. */
-const DISTANCES = [
-  ' RANGE BETWEEN 2 PRECEDING AND 3 FOLLOWING',
-  ' RANGE BETWEEN 5 PRECEDING AND CURRENT ROW',
-  ' RANGE BETWEEN 1 FOLLOWING AND UNBOUNDED FOLLOWING',
+/** Frame bounds in ascending order. */
+const BOUNDS = [
+  'UNBOUNDED PRECEDING',
+  '3 PRECEDING',
+  '1 PRECEDING',
+  'CURRENT ROW',
+  '1 FOLLOWING',
+  '2 FOLLOWING',
+  'UNBOUNDED FOLLOWING',
 ]
 /** Functions that give tied rows the same value. */
-const PEERS = [
-  ['rank()', 'i64'],
-  ['dense_rank()', 'i64'],
-  ['count(*)', 'i64'],
-  ['percent_rank()', 'f64'],
-  ['cume_dist()', 'f64'],
-] as const
+const RANKS = /^(?:rank|dense_rank|rank_dense|percent_rank|cume_dist)$/
 
-/** They look for another row, which may be one whose value is not NULL. */
-const OF_ANOTHER_ROW = /^(?:first_value|last_value|nth_value|lag|lead)$/
+export interface WindowCall extends Named {
+  /** Its entry in the WINDOW clause, if the window is named. */
+  readonly definition?: string
+}
 
-export interface WindowCall extends Aggregate {
-  /** The WINDOW clause that the query then needs. */
-  readonly clause: string
+interface Call extends Named {
+  readonly readsFrame: boolean
+}
+
+interface Window {
+  readonly columns: readonly Named[]
+  readonly partition: readonly Named[]
+  readonly order: readonly Named[]
+  /** Whether rows are unique or interchangeable within the order, so that positions may matter. */
+  readonly isTotal: boolean
 }
 
 /** Draws a window function whose value is determined for each row. */
-export function drawWindow(draft: Draft, from: Relation): WindowCall {
+export function drawWindow(draft: Draft, { columns, keys }: Relation): WindowCall {
   const { dice } = draft
-  const partition = partitionOf(draft, from)
-  const sorted = dice.pick(from.columns.filter(isExact).concat(from.columns.slice(0, 1)))
-  const direction = dice.pick(['', ' DESC', ' NULLS FIRST', ' DESC NULLS LAST'])
-  if (!from.keys?.length) {
-    covers(draft, 'window-peers')
-    const [call, type] = dice.pick(PEERS)
-    const over = windowed(draft, call, `${partition}ORDER BY ${sorted.sql}${direction}`)
-    return { ...over, type, hasEdges: false, rule: undefined }
-  }
-  covers(draft, 'window-total')
-  const form = drawForm(draft)
-  const call = callOf(draft, form, scopeOf(from.columns))
-  if (call === undefined || (form.name === 'fill' && from.keys.length > 1))
-    return drawWindow(draft, from)
-  const [key = ''] = from.keys
-  const isAlone = from.keys.length === 1 && (form.name === 'fill' || dice.chance(1, 3))
-  const order = isAlone ? key : [`${sorted.sql}${direction}`, ...from.keys].join(', ')
-  const frame =
-    form.name === 'fill' ? '' : dice.pick(isAlone && isNumber(from, key) ? DISTANCES : FRAMES)
-  const type = form.isWide ? undefined : form.returns
-  const over = windowed(
-    draft,
-    withNulls(draft, form, call),
-    `${partition}ORDER BY ${order}${frame}`,
-  )
-  return { ...over, type, hasEdges: true, rule: undefined }
+  const some = () => drawSome(columns.filter(isExact), dice.pick([0, 0, 1, 1, 2]), dice)
+  const isTotal = keys !== undefined && dice.chance(2, 3)
+  covers(draft, isTotal ? 'window-total' : 'window-peers')
+  const tieBreakers = isTotal ? columns.filter(({ sql }) => keys.includes(sql)) : []
+  return drawOver(draft, {
+    columns,
+    partition: some(),
+    order: [...some(), ...tieBreakers],
+    isTotal,
+  })
 }
 
-/** Some queries name their window and describe it in a clause of its own. */
-function windowed(draft: Draft, call: string, window: string): Pick<WindowCall, 'sql' | 'clause'> {
-  if (!draft.dice.chance(1, 4)) return { sql: `${call} OVER (${window})`, clause: '' }
+/** Draws a window with ties. The result is determined as a multiset if the query reads no other columns. */
+export function drawTiedWindow(draft: Draft, columns: readonly Named[]): WindowCall {
+  covers(draft, 'window-equal-ties')
+  const split = draft.dice.below(columns.length + 1)
+  return drawOver(draft, {
+    columns,
+    partition: columns.slice(0, split),
+    order: columns.slice(split),
+    isTotal: true,
+  })
+}
+
+function drawOver(draft: Draft, window: Window): WindowCall {
+  const { dice } = draft
+  const { partition, order } = window
+  const call = { ...drawCall(draft, window), rejectsTry: true }
+  const clauses = [
+    partition.length > 0 && `PARTITION BY ${partition.map(({ sql }) => sql).join(', ')}`,
+    order.length > 0 &&
+      drawOrder(
+        order.map(({ sql }) => sql),
+        dice,
+      ),
+    dice.chance(call.readsFrame ? 4 : 1, 6) && drawFrame(window, call.readsFrame, dice),
+  ]
+  const specification = clauses.filter(Boolean).join(' ')
+  if (!dice.chance(1, 5)) return { ...call, sql: `${call.sql} OVER (${specification})` }
   covers(draft, 'window-named')
-  return { sql: `${call} OVER w`, clause: ` WINDOW w AS (${window})` }
+  const name = `w${freshAlias(draft)}`
+  return { ...call, sql: `${call.sql} OVER ${name}`, definition: `${name} AS (${specification})` }
 }
 
-function withNulls(draft: Draft, { name }: Form, call: string): string {
-  if (!OF_ANOTHER_ROW.test(name) || draft.dice.chance(1, 2)) return call
-  covers(draft, 'window-ignore-nulls')
-  return `${call.slice(0, -1)} IGNORE NULLS)`
+function hasNumericOrder({ order }: Window): boolean {
+  return (
+    order.length === 1 &&
+    order.every(({ type, hasEdges }) => /^(?:i32|i64|dec)$/.test(type) && !hasEdges)
+  )
 }
 
-function drawForm(draft: Draft): Form {
-  const { dice } = draft
-  const { windows, aggregates } = vocabulary()
-  for (;;) {
-    const form = dice.pick(dice.pick(dice.chance(1, 2) ? windows : aggregates))
-    if (windows.some(([first]) => first?.name === form.name) || isExactForm(form)) return form
+function drawFrame(window: Window, allowsExclude: boolean, dice: Dice): string {
+  const unit = dice.pick([
+    'RANGE',
+    ...(window.order.length > 0 ? ['GROUPS'] : []),
+    ...(window.isTotal ? ['ROWS', 'ROWS', 'ROWS'] : []),
+  ])
+  const hasOffsets = (unit !== 'RANGE' || hasNumericOrder(window)) && dice.chance(2, 3)
+  const bounds = hasOffsets ? BOUNDS : BOUNDS.filter((bound) => !/^\d/.test(bound))
+  const start = dice.below(bounds.length - 1)
+  const end = dice.pick(bounds.slice(Math.max(1, start)))
+  const extent =
+    end === 'CURRENT ROW' && dice.chance(1, 3)
+      ? bounds[start]
+      : `BETWEEN ${bounds[start]} AND ${end}`
+  const exclude =
+    allowsExclude && dice.chance(1, 4)
+      ? ` EXCLUDE ${dice.pick(['CURRENT ROW', 'GROUP', 'TIES'])}`
+      : ''
+  return `${unit} ${extent}${exclude}`
+}
+
+function drawCall(draft: Draft, window: Window): Call {
+  const { world, dice } = draft
+  const { columns, isTotal } = window
+  if (isTotal && dice.chance(1, 4)) return drawNavigation(draft, columns)
+  if (dice.chance(2, 5)) {
+    const call = drawCommonAggregate(draft, columns)
+    return { ...call, sql: `${call.sql}${drawFilter(draft, columns)}`, readsFrame: true }
   }
+  if (isTotal && dice.chance(1, 4))
+    return { sql: 'row_number()', type: 'i64', hasEdges: false, readsFrame: false }
+  const { windows, aggregates } = world.swarm.vocabulary
+  const isAggregate = dice.chance(1, 3)
+  const form = dice.pick(dice.pick(isAggregate ? aggregates : windows))
+  const { name, returns: type } = form
+  const isDetermined = isAggregate ? isExactForm(form) : isTotal || RANKS.test(name)
+  const fits = isDetermined && !form.isWide && (name !== 'fill' || hasNumericOrder(window))
+  const sql = fits ? callOf(draft, form, scopeIn(world, columns)) : undefined
+  if (!sql || !type) return drawCall(draft, window)
+  return { sql, type, hasEdges: true, readsFrame: isAggregate || name.endsWith('_value') }
 }
 
-function partitionOf({ dice }: Draft, { columns }: Relation): string {
-  const exact = columns.filter(isExact)
-  return exact.length > 0 && dice.chance(1, 2) ? `PARTITION BY ${dice.pick(exact).sql} ` : ''
-}
-
-function isNumber({ columns }: Relation, key: string): boolean {
-  return columns.some(({ sql, type }) => sql === key && (type === 'i32' || type === 'i64'))
+/** Draws a function that reads a column of another row. */
+function drawNavigation(draft: Draft, columns: readonly Named[]): Call {
+  const { dice } = draft
+  const value = dice.pick(columns)
+  const shift = dice.pick([
+    '',
+    `, ${dice.below(4) - 1}`,
+    `, 2, ${drawPeer(draft, value, columns).sql}`,
+  ])
+  const [name, rest] = dice.pick([
+    ['lag', shift],
+    ['lead', shift],
+    ['first_value', ''],
+    ['last_value', ''],
+    ['nth_value', `, ${1 + dice.below(3)}`],
+  ])
+  const nulls = dice.pick(['', ' IGNORE NULLS'])
+  if (nulls) covers(draft, 'window-ignore-nulls')
+  const sql = `${name}(${value.sql}${rest}${nulls})`
+  return { sql, type: value.type, hasEdges: true, readsFrame: name.endsWith('_value') }
 }

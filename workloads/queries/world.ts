@@ -13,6 +13,7 @@ import {
 } from '../../src/building-blocks.js'
 import type { Named } from './expressions.js'
 import type { Form } from './functions/forms.js'
+import type { Swarm } from './swarm.js'
 
 const SESSIONS: readonly SessionSpec[] = [
   { name: 'a', node: 'leader' },
@@ -34,6 +35,9 @@ export interface Table {
 
 export interface World {
   readonly script: Script
+  readonly swarm: Swarm
+  readonly hasTransactions: boolean
+  readonly countStepsLeft: () => number
   /** Uses temporary tables, which one session alone sees, for a login that may create nothing else. */
   readonly isTemporary: boolean
   /** Tables with keys come first. */
@@ -54,11 +58,15 @@ interface PreparedQuery {
 
 const WRITER = 'a'
 
-export function newWorld({ supports }: WorkloadContext): World {
+export function newWorld({ supports, maxSteps }: WorkloadContext, swarm: Swarm): World {
   const isTemporary = !supports('schemas')
   const isAlone = isTemporary || !supports('multi-session')
+  const script = newScript(isAlone ? SESSIONS.slice(0, 1) : SESSIONS)
   return {
-    script: newScript(isAlone ? SESSIONS.slice(0, 1) : SESSIONS),
+    script,
+    swarm,
+    hasTransactions: supports('transactions'),
+    countStepsLeft: () => maxSteps - script.steps.length,
     isTemporary,
     tables: [],
     views: [],

@@ -57,6 +57,8 @@ export class ChildInstance {
   watch(sql: string): void {
     if (this.isChanged) return
     for (const { text } of splitStatements(sql)) {
+      // Variables belong to the connection.
+      if (leadingWords(text, 2)[1] === 'VARIABLE') continue
       if (CHANGES_SETTINGS.has(leadingWords(text, 1)[0] ?? '') || SWITCHES.test(text)) {
         this.isChanged = true
         this.binder.keepNothing()

@@ -109,11 +109,13 @@ describe.each([
 /** The answers that have to be the same each time: of queries those of which the workload says how they compare. */
 function determined(plan: Plan, answers: readonly Answer[]): readonly Answer[] {
   const statements = statementsOf(plan)
-  const isQueries = plan.features.includes('functions')
+  const isQueries = plan.features.some((name) => /^(?:column-)?functions$/.test(name))
   return answers.filter((_, at) => {
     const { sql = '', compare } = statements[at] ?? {}
     // It tells how long it took.
     if (sql.startsWith('EXPLAIN ANALYZE')) return false
-    return !isQueries || compare !== undefined
+    return (
+      !isQueries || (compare !== undefined && !compare.columns?.some(({ rule }) => rule === 'any'))
+    )
   })
 }

@@ -1,6 +1,9 @@
+import type { WorkloadContext } from '../../../src/building-blocks.js'
+import { NEWER_SCALAR_FORMS, NEWER_SYNTAX_FORMS } from './newer.js'
 import { DELICATE, FRAGILE } from './notes.js'
 import { AGGREGATE_FORMS, SCALAR_FORMS, SYNTAX_FORMS, WINDOW_FORMS } from './table.js'
 import { HOLE, templateOf } from './template.js'
+import { QUERY_TYPES, type QueryType } from './types.js'
 
 export interface Form {
   readonly name: string
@@ -24,6 +27,8 @@ export interface Form {
 const OVERFLOWS = /^(?:[-+*]|add|subtract|multiply|pow|lcm|least_common_multiple)$/
 /** They return infinity, or a list with NULL, at which other functions fail. */
 const GIVES_EDGES = /^(?:\/|division_by_zero|list|list_value|list_pack|array_value)$/
+/** Since DuckDB 2.0, division by zero and negating an unsigned integer are errors. */
+const FAILS_IN_NEWER = /^(?:(?:%|mod|\/\/|divide|division_by_zero) |(?:-|subtract) u\d+~)/
 
 function formOf(name: string, text: string): Form {
   const end = text.lastIndexOf('~>')
@@ -37,7 +42,12 @@ function formOf(name: string, text: string): Form {
     holes: parts.filter((_, at) => at % 2 === 1),
     returns: returns === '-' ? undefined : returns,
     isWide: wide === '*',
-    fails: fault === '!' ? 'often' : fault || wide || OVERFLOWS.test(name) ? 'at-limits' : 'never',
+    fails:
+      fault === '!' || FAILS_IN_NEWER.test(`${name} ${text}`)
+        ? 'often'
+        : fault || wide || OVERFLOWS.test(name)
+          ? 'at-limits'
+          : 'never',
     givesEdges: GIVES_EDGES.test(name),
   }
 }
@@ -84,12 +94,20 @@ export interface Vocabulary {
   readonly windows: Forms
   /** Functions and syntax that return this type and can be used within other expressions. */
   readonly returning: ReadonlyMap<string, Forms>
+  /** The same forms, by the types of their arguments. */
+  readonly accepting: ReadonlyMap<string, Forms>
+  readonly types: readonly QueryType[]
 }
 
-let known: Vocabulary | undefined
+type SharedSql = NonNullable<WorkloadContext['sql']>
 
-export function vocabulary(): Vocabulary {
-  known ??= readAll()
+const BUNDLED: SharedSql = { missingTypes: new Set(), syntax: new Set() }
+const cache = new WeakMap<SharedSql, Vocabulary>()
+
+/** Returns the functions, syntax and types that both sides support. */
+export function vocabulary(shared: SharedSql = BUNDLED): Vocabulary {
+  const known = cache.get(shared) ?? readAll(shared)
+  cache.set(shared, known)
   return known
 }
 
@@ -99,34 +117,53 @@ export function functionNames(): readonly string[] {
   return [...new Set(names)].filter((name) => /^[a-z]\w*$/i.test(name))
 }
 
-function readAll(): Vocabulary {
+function readAll({ missingTypes, functions, syntax: probed }: SharedSql): Vocabulary {
+  const hasType = (key = '') => !missingTypes.has(QUERY_TYPES.get(key)?.sql ?? '')
+  const readShared = (table: string, names?: ReadonlySet<string>): Forms =>
+    read(table)
+      .map((forms) => forms.filter(({ holes, returns }) => [...holes, returns].every(hasType)))
+      .filter(([first]) => first && (names?.has(first.name.toLowerCase()) ?? true))
   const isCollation = ([first]: readonly Form[]) => first?.name.startsWith('icu_collate_') === true
-  const all = read(SCALAR_FORMS)
+  const all = [
+    ...readShared(SCALAR_FORMS, functions),
+    ...readShared(NEWER_SCALAR_FORMS, functions ?? new Set()),
+  ]
   const scalars = all.filter((forms) => !isCollation(forms))
-  const syntax = read(SYNTAX_FORMS)
+  const syntax = [...readShared(SYNTAX_FORMS), ...readShared(NEWER_SYNTAX_FORMS, probed)]
   return {
     scalars,
     syntax,
     collations: all.filter(isCollation),
-    aggregates: read(AGGREGATE_FORMS),
-    windows: read(WINDOW_FORMS),
-    // Syntax such as CASE, comparisons and casts is what queries of people are made of, so it counts three times.
-    returning: byResult([...scalars, ...syntax, ...syntax, ...syntax]),
+    aggregates: readShared(AGGREGATE_FORMS, functions),
+    windows: readShared(WINDOW_FORMS),
+    // Real queries consist mostly of CASE, comparisons and casts, so syntax counts three times.
+    returning: indexByType([...scalars, ...syntax, ...syntax, ...syntax], ({ returns = '' }) => [
+      returns,
+    ]),
+    accepting: indexByType([...scalars, ...syntax], ({ holes }) => holes),
+    types: [...QUERY_TYPES.values()].filter(({ key }) => hasType(key)),
   }
 }
 
-function byResult(all: Forms): ReadonlyMap<string, Forms> {
-  const found = new Map<string, (readonly Form[])[]>()
-  for (const forms of all) {
-    const groups = new Map<string, Form[]>()
-    for (const form of forms) {
-      if (form.returns === undefined || loosenessOf(form)) continue
-      if (NOT_IN_GRAMMAR.test(form.name) || form.isDelicate) continue
-      const group = groups.get(form.returns) ?? []
-      group.push(form)
-      groups.set(form.returns, group)
-    }
-    for (const [key, group] of groups) found.set(key, [...(found.get(key) ?? []), group])
-  }
-  return found
+function isNestable(form: Form): boolean {
+  return (
+    form.returns !== undefined &&
+    !loosenessOf(form) &&
+    !NOT_IN_GRAMMAR.test(form.name) &&
+    !form.isDelicate
+  )
+}
+
+function indexByType(
+  all: Forms,
+  getTypes: (form: Form) => readonly string[],
+): ReadonlyMap<string, Forms> {
+  const index = new Map<string, Forms>()
+  for (const forms of all.map((overloads) => overloads.filter(isNestable)))
+    for (const type of new Set(forms.flatMap(getTypes)))
+      index.set(type, [
+        ...(index.get(type) ?? []),
+        forms.filter((form) => getTypes(form).includes(type)),
+      ])
+  return index
 }

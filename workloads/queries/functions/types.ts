@@ -245,3 +245,8 @@ export const CONSTANTS: Readonly<Record<string, readonly string[]>> = {
 export function isExact({ type }: { readonly type: string }): boolean {
   return QUERY_TYPES.get(type)?.isExact === true
 }
+
+/** Two VARIANTs can only be compared if they hold values of one type. */
+export function isComparable({ type }: { readonly type: string }): boolean {
+  return type !== 'variant'
+}

@@ -1,7 +1,7 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
-import { newDraft } from '../draft.js'
-import { drawCondition, drawExpression, safely, scopeOf } from '../expressions.js'
+import { newDraft, scopeIn } from '../draft.js'
+import { drawCondition, drawExpression, safely } from '../expressions.js'
 import { type Column, change, type Table, tryChange, type World } from '../world.js'
 
 export function define(world: World, dice: Dice): void {
@@ -28,7 +28,7 @@ function createMacro(world: World, dice: Dice): void {
   const types = [dice.pick(PARAMETERS), dice.pick(PARAMETERS)]
   const names = types.map((type, at) => ({ sql: `p${at}`, type, hasEdges: false }))
   const returns = dice.pick(['i32', 'text', 'bool', 'date', 'i32[]'])
-  const body = safely(drawExpression(returns, scopeOf(names), 2, dice))
+  const body = safely(drawExpression(returns, scopeIn(world, names), 2, dice))
   const kind = world.isTemporary ? 'TEMP MACRO' : 'MACRO'
   tryChange(world, `CREATE ${kind} ${name}(p0, p1) AS ${body}`)
   world.macros.push({
@@ -55,7 +55,7 @@ function update(world: World, table: Table, dice: Dice): void {
   const column = table.columns[at]
   if (!column) return
   reach(world, 'update')
-  const scope = scopeOf(table.columns)
+  const scope = scopeIn(world, table.columns)
   const value = drawExpression(column.type, scope, 2, dice)
   const condition = dice.chance(1, 3) ? drawCondition(scope, 1, dice) : someRows(table, dice)
   tryChange(world, `UPDATE ${table.name} SET ${column.sql} = ${safely(value)} WHERE ${condition}`)
@@ -65,7 +65,7 @@ function update(world: World, table: Table, dice: Dice): void {
 
 function remove(world: World, table: Table, dice: Dice): void {
   reach(world, 'delete')
-  const more = drawCondition(scopeOf(table.columns), 2, dice)
+  const more = drawCondition(scopeIn(world, table.columns), 2, dice)
   tryChange(world, `DELETE FROM ${table.name} WHERE ${someRows(table, dice)} AND ${more}`)
 }
 

@@ -1,15 +1,16 @@
 import { type Dice, reach } from '../../../src/building-blocks.js'
 import { literalOf, QUERY_TYPES, type QueryType } from '../functions/types.js'
+import { drawSome } from '../swarm.js'
 import { type Column, change, type World } from '../world.js'
 
-/** Older versions lack these types. They have a table of their own, because all queries of a table fail without it. */
+/** Servers often lack these types. A separate table keeps the other queries running. */
 const YOUNG = new Set(['variant', 'geometry', 'timens', 'bignum'])
-const TYPES = [...QUERY_TYPES.values()].filter(({ key }) => !YOUNG.has(key))
 /** Types that every case has, because most functions take them. */
 const USUAL = ['i32', 'text', 'f64', 'bool', 'date', 'dec', 'i64', 'ts']
 const INDEXED = new Set(['i32', 'text', 'date', 'i64', 'dec', 'ts'])
 
 const ROWS_MAX = 30
+const DENSE_ROWS_MAX = 8
 /** More than one vector of DuckDB, which holds 2048 rows. */
 const LARGE_MIN = 2100
 const LARGE_SPREAD = 1500
@@ -22,25 +23,43 @@ interface Drawn extends Column {
   readonly values: readonly string[]
 }
 
-/** Creates tables of random columns and fills them: small ones, an empty one or one of several vectors, too. */
+/** Creates and fills tables: mostly small ones, some empty, some larger than a vector. */
 export function createTables(world: World, dice: Dice): void {
-  const count = 2 + dice.below(2)
-  const usual = [...USUAL]
-  for (let index = 0; index < count; index += 1) {
-    const share = usual.splice(0, Math.ceil(USUAL.length / count))
-    const hasKey = index === 0 || dice.chance(2, 3)
-    createTable(world, { index, types: [...share, ...drawTypes(dice)], hasKey }, dice)
-  }
-  if (dice.chance(1, 3)) {
-    const types = [dice.pick([...YOUNG]), dice.pick(TYPES).key]
-    createTable(world, { index: count, types, hasKey: true }, dice)
-  }
+  const available = world.swarm.vocabulary.types.map(({ key }) => key)
+  const layouts = (world.swarm.isDense ? drawDenseLayouts : drawWideLayouts)(available, dice)
+  for (const [index, types] of layouts.entries())
+    createTable(world, { index, types, hasKey: index === 0 || dice.chance(1, 2) }, dice)
   world.tables.sort((a, b) => Number(b.keys !== undefined) - Number(a.keys !== undefined))
 }
 
-function drawTypes(dice: Dice): readonly string[] {
-  const length = COLUMNS_MIN + dice.below(COLUMNS_SPREAD)
-  return Array.from({ length }, () => dice.pick(TYPES).key)
+/** All tables have the same few types, so that any two can be joined. */
+function drawDenseLayouts(available: readonly string[], dice: Dice): readonly string[][] {
+  const old = available.filter((key) => !YOUNG.has(key))
+  const types = drawSome(dice.chance(2, 3) ? [...USUAL, 'text'] : old, 1 + dice.below(3), dice)
+  return Array.from({ length: 2 + dice.below(2) }, () => [...types])
+}
+
+function drawWideLayouts(available: readonly string[], dice: Dice): readonly string[][] {
+  const old = available.filter((key) => !YOUNG.has(key))
+  const young = available.filter((key) => YOUNG.has(key))
+  const count = 2 + dice.below(2)
+  const layouts = Array.from({ length: count }, (_, index) => [
+    ...USUAL.filter((_, at) => at % count === index),
+    ...drawSome(old, COLUMNS_MIN + dice.below(COLUMNS_SPREAD), dice),
+  ])
+  return dice.chance(1, 2) ? [...layouts, [...drawSome(young, 1, dice), dice.pick(old)]] : layouts
+}
+
+/** Keeps up to four values, and makes none, some, most or all rows NULL. */
+function shrinkDomain(column: Drawn, dice: Dice): Drawn {
+  const present = drawSome(
+    column.values.filter((value) => value !== 'NULL'),
+    dice.pick([1, 2, 3, 3, 4]),
+    dice,
+  )
+  if (!column.isNullable) return { ...column, values: present }
+  if (dice.chance(1, 12)) return { ...column, values: ['NULL'] }
+  return { ...column, values: [...present, ...Array<string>(dice.pick([0, 1, 1, 5])).fill('NULL')] }
 }
 
 interface Plan {
@@ -52,12 +71,12 @@ interface Plan {
 
 function createTable(world: World, { index, types, hasKey }: Plan, dice: Dice): void {
   const name = `t${index}`
-  const columns = [...new Set(['i32', ...types])].map((key) =>
-    drawColumn(QUERY_TYPES.get(key) as QueryType, dice),
-  )
+  const draw = (key: string) => drawColumn(QUERY_TYPES.get(key) as QueryType, dice)
+  const drawn = [{ ...draw('i32'), sql: 'i' }, ...[...new Set(types)].map(draw)]
+  const columns = world.swarm.isDense ? drawn.map((column) => shrinkDomain(column, dice)) : drawn
   const definitions = [
     ...(hasKey ? [dice.chance(1, 2) ? 'k INTEGER PRIMARY KEY' : 'k INTEGER UNIQUE NOT NULL'] : []),
-    ...columns.map(({ definition }) => definition),
+    ...columns.map(({ sql, definition }) => `${sql} ${definition}`),
   ]
   const kind = world.isTemporary ? 'TEMP TABLE' : 'TABLE'
   change(world, `CREATE ${kind} ${name} (${definitions.join(', ')})`)
@@ -82,7 +101,7 @@ function createTable(world: World, { index, types, hasKey }: Plan, dice: Dice): 
 
 /** Columns of one type have the same name in every table, so that NATURAL JOIN and USING find some that fit. */
 function columnName({ key }: QueryType): string {
-  return key === 'i32' ? 'i' : `c_${key.replaceAll('[]', 's').replaceAll(/\W/g, '_')}`
+  return key === 'i32' ? 'j' : `c_${key.replaceAll('[]', 's').replaceAll(/\W/g, '_')}`
 }
 
 function drawColumn(type: QueryType, dice: Dice): Drawn {
@@ -97,7 +116,7 @@ function drawColumn(type: QueryType, dice: Dice): Drawn {
     hasEdges,
     isNullable,
     values,
-    definition: `${sql} ${type.sql}${constraint}`,
+    definition: `${type.sql}${constraint}`,
   }
 }
 
@@ -122,11 +141,11 @@ interface Filled extends Omit<Plan, 'types'> {
 }
 
 function fill(world: World, { name, columns, hasKey, index }: Filled, dice: Dice): number {
-  if (index > 0 && dice.chance(1, 8)) {
+  if (index > 0 && dice.chance(1, 10)) {
     reach(world, 'empty-table')
     return 0
   }
-  if (hasKey && dice.chance(1, 5)) {
+  if (hasKey && dice.chance(1, world.swarm.isDense ? 16 : 5)) {
     reach(world, 'large-table')
     const rows = LARGE_MIN + dice.below(LARGE_SPREAD)
     const values = columns.map(({ type, values }, at) => {
@@ -139,7 +158,7 @@ function fill(world: World, { name, columns, hasKey, index }: Filled, dice: Dice
     )
     return rows
   }
-  const rows = 3 + dice.below(ROWS_MAX - 2)
+  const rows = world.swarm.isDense ? 1 + dice.below(DENSE_ROWS_MAX) : 3 + dice.below(ROWS_MAX - 2)
   const tuples = Array.from({ length: rows }, (_, row) => {
     const values = columns.map(({ values }) => dice.pick(values))
     return `(${[...(hasKey ? [String(row + 1)] : []), ...values].join(', ')})`

@@ -1,7 +1,7 @@
 import { type Comparison, type Dice, type Parameter, reach } from '../../../src/building-blocks.js'
 import { ROWS_MAX } from '../blocks.js'
-import { newDraft } from '../draft.js'
-import { drawCondition, drawExpression, type Named, safely, scopeOf } from '../expressions.js'
+import { newDraft, scopeIn } from '../draft.js'
+import { drawCondition, drawExpression, type Named, safely } from '../expressions.js'
 import { QUERY_TYPES } from '../functions/types.js'
 import { keyedSource } from '../relations.js'
 import { BAG, execute, ONE_ROW, TOTAL, type World } from '../world.js'
@@ -28,7 +28,7 @@ function drawQuery(world: World, dice: Dice): World['prepared'][number] {
   const draft = newDraft(world, dice)
   const from = keyedSource(draft)
   const [key = ''] = from.keys ?? []
-  const scope = scopeOf([...from.columns, ...parameters])
+  const scope = scopeIn(world, [...from.columns, ...parameters])
   const value = safely(drawExpression(dice.pick(TYPES), scope, 2, dice))
   const uses = parameters.map(({ sql }, at) => `${sql} AS p${at}`)
   const condition = drawCondition(scope, 1, dice)

@@ -8,13 +8,16 @@ import {
 } from '../../../src/building-blocks.js'
 import { UNUSUAL_NAMES } from '../../unusual-names.js'
 import { drawBlock, ROWS_MAX } from '../blocks.js'
-import { type Block, covers, type Draft, newDraft, withTables } from '../draft.js'
-import { calling, drawItem, type Item, safely, scopeOf } from '../expressions.js'
+import { drawTest, drawWhere } from '../conditions.js'
+import { type Block, covers, type Draft, nameItems, newDraft, scopeIn } from '../draft.js'
+import { calling, drawCallOn, drawItem, guard, type Item, safely } from '../expressions.js'
+import { isExact } from '../functions/types.js'
 import { drawGrouping } from '../grouping.js'
-import { drawFrom, drawWhere, keyedSource } from '../relations.js'
+import { drawFrom, keyedSource } from '../relations.js'
 import { ask, BAG, ONE_ROW, sometimes, TOTAL, type World } from '../world.js'
 
 const ITEMS_MAX = 4
+const CALLS_MAX = 10
 /** How deep subqueries are nested. Most findings need little, and short statements are read sooner. */
 const DEPTHS = [0, 1, 1, 1, 2, 2, 3]
 /** Functions of the C library differ in their last digits between machines. */
@@ -25,7 +28,7 @@ export function functions(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
   covers(draft, 'functions')
   const from = keyedSource(draft)
-  const scope = scopeOf(from.columns)
+  const scope = scopeIn(world, from.columns)
   const count = 1 + dice.below(ITEMS_MAX)
   const items = Array.from({ length: count }, () => drawItem(scope, dice.below(3), dice))
   const names = drawNames(draft, items)
@@ -56,33 +59,48 @@ function rulesOf(items: readonly Item[]): readonly ColumnRule[] {
   })
 }
 
+/**
+ * Calls functions on the columns of any relation and tests their results. Optimizers fold such tests
+ * using the range and nullability that they derive for each function.
+ */
+export function columnFunctions(world: World, dice: Dice): void {
+  const draft = newDraft(world, dice)
+  covers(draft, 'column-functions')
+  const from = drawFrom(draft, dice.pick([0, 0, 1]))
+  const scope = scopeIn(world, from.columns)
+  const byType = [...scope.byType.values()]
+  const items = Array.from({ length: 2 + dice.below(CALLS_MAX - 1) }, () => {
+    const call = guard(drawCallOn(dice.pick(dice.pick(byType)), scope, dice))
+    if (dice.chance(1, 3)) return call
+    return { sql: `(${drawTest(draft, call, from.columns)})`, type: 'bool', hasEdges: false }
+  })
+  const { list, columns } = nameItems(items)
+  askBlock(draft, {
+    sql: `SELECT ${list} FROM ${from.sql}`,
+    columns,
+    keys: undefined,
+    rows: from.rows,
+  })
+}
+
 export function selects(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
-  if (dice.chance(1, 6)) addCommonTables(draft)
   askBlock(draft, drawBlock(draft, dice.pick(DEPTHS)))
 }
 
-function addCommonTables(draft: Draft): void {
-  const { dice, withs } = draft
-  covers(draft, 'cte')
-  for (let index = 0; index < 1 + dice.below(2); index += 1) {
-    const name = `q${index}`
-    const { sql, ...block } = drawBlock(draft, dice.below(2))
-    const how = dice.pick(['', '', ' MATERIALIZED', ' NOT MATERIALIZED'])
-    withs.push({ ...block, name, definition: `${name} AS${how} (${sql})` })
-  }
+function askBlock(draft: Draft, block: Block): void {
+  ask(draft.world, draft.dice, ...withOrder(draft, block))
 }
 
-export function askBlock(draft: Draft, block: Block): void {
-  const [sql, compare] = withOrder(draft, block)
-  ask(draft.world, draft.dice, withTables(draft, sql), compare)
-}
-
-function withOrder(draft: Draft, { sql, keys, rows, columns }: Block): [string, Comparison] {
+function withOrder(
+  draft: Draft,
+  { sql, keys, rows, columns, isSorted }: Block,
+): [string, Comparison] {
   const { dice } = draft
   const isLong = rows > ROWS_MAX
+  if (isSorted && !isLong) return [sql, TOTAL]
   if (keys?.length === 0) return [sql, ONE_ROW]
-  if (keys && (isLong || dice.chance(1, 3))) {
+  if (keys && !isSorted && (isLong || dice.chance(1, 3))) {
     covers(draft, 'order-total')
     const isCut = isLong || dice.chance(1, 3)
     if (isCut) covers(draft, 'limit-total')
@@ -93,6 +111,11 @@ function withOrder(draft: Draft, { sql, keys, rows, columns }: Block): [string, 
     ]
   }
   if (!isLong) return [sql, BAG]
+  if (columns.every(isExact))
+    return [
+      `SELECT *, count(*) AS n FROM (${sql}) AS q GROUP BY ALL ORDER BY ALL LIMIT ${ROWS_MAX}`,
+      TOTAL,
+    ]
   const counts = ['count(*)', ...columns.map((column) => `count(${column.sql})`)]
   const list = counts.map((call, at) => `${call} AS n${at}`).join(', ')
   return [`SELECT ${list} FROM (${sql}) AS q`, ONE_ROW]
@@ -103,7 +126,7 @@ export function aggregates(world: World, dice: Dice): void {
   const draft = newDraft(world, dice)
   const from = drawFrom(draft, dice.below(2))
   const where = drawWhere(draft, from, 1)
-  const { items, clause, keys } = drawGrouping(draft, from, { isExact: false })
+  const { items, clause, keys } = drawGrouping(draft, from, { isExact: false, allowsAll: true })
   covers(draft, 'aggregate-any')
   const list = items.map(({ sql }, at) => `${sql} AS x${at}`).join(', ')
   const columns = items.flatMap(({ rule }, index) => (rule ? [{ index, rule }] : []))
@@ -126,7 +149,7 @@ export function macros(world: World, dice: Dice): void {
   if (world.macros.length === 0) return
   const draft = newDraft(world, dice)
   const from = keyedSource(draft)
-  const scope = scopeOf(from.columns)
+  const scope = scopeIn(world, from.columns)
   const calls = [0, 1].map(() => safely(calling(dice.pick(world.macros), scope, 1, dice)))
   const [key = ''] = from.keys ?? []
   const sql = `SELECT ${key} AS x0, ${calls.join(' AS x1, ')} AS x2 FROM ${from.sql}`

@@ -1,0 +1,103 @@
+import { drawLink, drawPeer, drawPredicate } from './conditions.js'
+import { type Block, covers, type Draft, freshAlias, nameItems, scopeIn } from './draft.js'
+import { drawExpression, guard, literal, type Named } from './expressions.js'
+import { isExact } from './functions/types.js'
+import { drawSource, SMALL_ROWS_MAX } from './relations.js'
+import { drawFiltered } from './select.js'
+
+function column(sql: string, type: string, hasEdges = false): Named {
+  return { sql, type, hasEdges }
+}
+
+function drawExact({ dice }: Draft, columns: readonly Named[]): Named {
+  const exact = columns.filter(isExact)
+  return exact.length > 0 ? dice.pick(exact) : literal('i32', dice)
+}
+
+function selectFrom(items: readonly Named[], from: string, rows: number): Block {
+  const { list, columns } = nameItems(items)
+  return { sql: `SELECT ${list} FROM ${from}`, columns, keys: undefined, rows }
+}
+
+export function drawUnnest(draft: Draft, depth: number): Block {
+  const { world, dice } = draft
+  covers(draft, 'unnest')
+  const from = drawFiltered(draft, depth)
+  const lists = Array.from({ length: 1 + dice.below(2) }, () => {
+    const type = dice.pick(['i32', 'i32', 'text', 'date', 'i64', 'i32[]'])
+    const list = guard(drawExpression(`${type}[]`, scopeIn(world, from.columns), 1, dice))
+    return column(`unnest(${list.sql})`, type, true)
+  })
+  return selectFrom([dice.pick(from.columns), ...lists], from.sql, from.rows * 4)
+}
+
+export function drawPivot(draft: Draft, depth: number): Block {
+  const { dice } = draft
+  covers(draft, 'pivot')
+  // DuckDB rejects PIVOT in a correlated subquery.
+  const from = drawFiltered({ ...draft, outer: [] }, depth)
+  const pick = () => drawExact(draft, from.columns)
+  const [by, on, value] = [pick(), pick(), pick()]
+  const source = `(SELECT ${by.sql} AS g, (${on.sql})::VARCHAR AS p, ${value.sql} AS v FROM ${from.sql})`
+  const call = dice.pick([
+    column('count(*)', 'i64'),
+    column('count(v)', 'i64'),
+    { ...value, sql: 'max(v)' },
+  ])
+  const values = `p IN ('1' AS p1, ${dice.pick(["'2'", "'a'", "'true'", 'NULL'])} AS p2)`
+  const pivot = dice.chance(1, 2)
+    ? `(PIVOT ${source} ON ${values} USING ${call.sql} GROUP BY g)`
+    : `${source} PIVOT (${call.sql} FOR ${values} GROUP BY g)`
+  const items = [
+    { ...by, sql: 'g' },
+    { ...call, sql: 'p1' },
+    { ...call, sql: 'p2' },
+  ]
+  return { ...selectFrom(items, pivot, from.rows), keys: ['x0'] }
+}
+
+export function drawUnpivot(draft: Draft, depth: number): Block {
+  const { dice } = draft
+  covers(draft, 'unpivot')
+  const from = drawFiltered(draft, depth)
+  const [kept, first] = [dice.pick(from.columns), drawExact(draft, from.columns)]
+  const second = drawPeer(draft, first, from.columns)
+  const source = `(SELECT ${kept.sql} AS g, ${first.sql} AS p, ${second.sql} AS q FROM ${from.sql})`
+  const unpivot = dice.chance(1, 2)
+    ? `${source} UNPIVOT${dice.pick(['', ' INCLUDE NULLS'])} (v FOR n IN (p, q))`
+    : `(UNPIVOT ${source} ON p, q INTO NAME n VALUE v)`
+  const items = [{ ...kept, sql: 'g' }, column('n', 'text'), column('v', first.type, true)]
+  return selectFrom(items, unpivot, from.rows * 2)
+}
+
+/** Draws a recursive CTE. A counter bounds its depth, and a step with a join removes duplicates. */
+export function drawRecursion(draft: Draft, depth: number): Block {
+  const { world, dice } = draft
+  covers(draft, 'cte-recursive')
+  const name = `r${freshAlias(draft)}`
+  const from = drawFiltered(draft, depth - 1)
+  const start = drawExact(draft, from.columns)
+  const [counter, value] = [column(`${name}.n`, 'i32'), column(`${name}.v`, start.type, true)]
+  const other = drawSource(draft, depth - 1)
+  const hasJoin = other.rows <= SMALL_ROWS_MAX && dice.chance(2, 3)
+  const join = hasJoin
+    ? ` ${dice.pick(['JOIN', 'LEFT JOIN'])} ${other.sql} ON ${drawLink(draft, [counter, value], other.columns)}`
+    : ''
+  const next = drawPeer(draft, value, hasJoin ? [value, ...other.columns] : [value])
+  const levels = 2 + dice.below(3)
+  const isKeyed =
+    world.swarm.sql?.syntax.has('recursive-key-aggregate') &&
+    from.rows <= SMALL_ROWS_MAX &&
+    dice.chance(1, 3)
+  const key = isKeyed ? ` USING KEY (v, ${dice.pick(['min', 'max'])}(n))` : ''
+  const union = hasJoin || dice.chance(1, 3) ? 'UNION' : 'UNION ALL'
+  const step = `SELECT ${counter.sql} + 1, ${next.sql} FROM ${name}${join} WHERE ${counter.sql} < ${levels}`
+  const body = `SELECT 1, ${start.sql} FROM ${from.sql} ${union} ${step}`
+  const where = dice.chance(1, 3) ? ` WHERE ${drawPredicate(draft, [counter, value])}` : ''
+  const block = selectFrom(
+    [counter, value],
+    `${name}${where}`,
+    (from.rows + (hasJoin ? other.rows : 0)) * levels,
+  )
+  return { ...block, sql: `WITH RECURSIVE ${name}(n, v)${key} AS (${body}) ${block.sql}` }
+}

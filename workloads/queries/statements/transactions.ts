@@ -1,0 +1,17 @@
+import { type Dice, reach } from '../../../src/building-blocks.js'
+import { changeRows } from '../schema/definitions.js'
+import { change, type World } from '../world.js'
+import { aggregates, selects } from './selects.js'
+
+const STEPS_MAX = 5
+
+/** Queries tables while they have uncommitted changes, which their statistics and indexes lack. */
+export function queryUncommitted(world: World, dice: Dice): void {
+  if (!world.hasTransactions || world.countStepsLeft() < STEPS_MAX) return
+  reach(world, 'uncommitted-changes')
+  change(world, 'BEGIN')
+  changeRows(world, dice)
+  selects(world, dice)
+  aggregates(world, dice)
+  change(world, 'ROLLBACK')
+}
