@@ -67,7 +67,7 @@ test('no arguments: the help, and no mistake', async () => {
 })
 
 test.each([
-  ['empty.sql', '', 'there is no statement to run', 'Known are'],
+  ['empty.sql', '', 'there is no statement to run', 'goldeneye reads SQL scripts'],
   ['binary.sql', Buffer.from([0xff, 0xfe, 0]), 'this is not UTF-8 text', 'UTF-8'],
   ['newer.case.sql', '-- goldeneye case 9\nSELECT 1;', 'case format 9 is not known', 'newer'],
   ['bad.case.sql', '-- goldeneye case 1\n-- @sesion a\nSELECT 1;', ':2: @sesion', 'Known are'],

@@ -126,7 +126,7 @@ function isSqlLogicTest(head: string): boolean {
 function isStderrLog(head: string): boolean {
   if (usualPrefix(head.split('\n'))) return true
   // Without a known prefix, `ERROR:` alone could be psql's output.
-  return /^(?!--).{0,300}\bLOG: {1,2}(?:statement|execute|duration|AUDIT)\b/m.test(head)
+  return /^(?!--).{0,300}\bLOG: (?: \S|statement|execute|duration|AUDIT)/m.test(head)
 }
 
 /** Finds a reader by extension, in any case. The extension of a compressed file is ignored. */

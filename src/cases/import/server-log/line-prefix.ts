@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util'
 import { UsageError } from '../../../model/errors.js'
 import { ANY_LABEL } from './message.js'
 
@@ -57,7 +58,7 @@ export function lineReader(prefix: string): LineReader {
     's',
   )
   return (line) => {
-    const { groups } = pattern.exec(line) ?? {}
+    const { groups } = pattern.exec(line) ?? pattern.exec(removeFormatting(line)) ?? {}
     if (!groups) return undefined
     const { time = '', pid, id, start = '', remote, sqlstate = '', label = '', text = '' } = groups
     const { database = '', number } = groups
@@ -65,6 +66,11 @@ export function lineReader(prefix: string): LineReader {
     const counted = number === undefined ? undefined : Number(number)
     return { time, session, database, number: counted, sqlstate, label, text }
   }
+}
+
+/** A log copied from a terminal or a web page may have color codes or no-break spaces. */
+function removeFormatting(line: string): string {
+  return stripVTControlCharacters(line).replaceAll('\u00a0', ' ')
 }
 
 function patternOf(prefix: string): string {
@@ -105,6 +111,8 @@ const USUAL = [
   '%t [%p]: [%l-1] user=%u,db=%d,app=%a,client=%h ',
   '%t [%p]: user=%u,db=%d,app=%a,client=%h ',
   '%t [%p]: [%l-1] user=%u,db=%d ',
+  '%t [%p]: db=%d,user=%u,app=%a,client=%h ',
+  '%m [%p] %quser=%u,db=%d ',
   '%t:%r:%u@%d:[%p]:',
   '%m [%p]: [%l-1] db=%d,user=%u ',
   '%t [%p]: [%l-1] ',

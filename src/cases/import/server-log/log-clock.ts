@@ -29,7 +29,7 @@ export class LogClock {
     if (/^\d{9,11}\.\d{3}$/.test(text)) return Math.round(Number(text) * 1000)
     const [, date, time, fraction = '0', hours, minutes = '00', zone = ''] = TIME.exec(text) ?? []
     const localMs = Date.parse(`${date}T${time}.${fraction.slice(0, 3).padEnd(3, '0')}Z`)
-    if (Number.isNaN(localMs)) return undefined
+    if (date === undefined || Number.isNaN(localMs)) return undefined
     const timeMs =
       hours === undefined
         ? this.inZone(localMs, zone.toUpperCase())

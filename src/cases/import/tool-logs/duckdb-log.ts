@@ -98,7 +98,7 @@ export class DuckDBLogReader implements RecordReader {
       this.skips.add('is not a QueryLog entry', '', { line, unit: 'line' })
       return
     }
-    const time = String(row.timestamp ?? '')
+    const time = String(row.timestamp ?? '').trim()
     const timeMs = this.clock.read(time)
     const microseconds = Number((/\.\d{3}(\d{1,3})/.exec(time)?.[1] ?? '').padEnd(3, '0'))
     this.records.push({

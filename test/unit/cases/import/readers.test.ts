@@ -28,6 +28,12 @@ test.each<[string, string | Uint8Array]>([
   ['two zstd frames', Buffer.concat([zstd(FIRST), zstd(SECOND)])],
   ['zip', zip({ 'a.log': LOG, '__MACOSX/._a.log': 'x' })],
   ['a csvlog', csvLine('SELECT 1,\n2') + csvLine('SELECT 3')],
+  ['a log with color codes', `${FIRST}\x1b[32m${SECOND.trim()}\x1b[0m`],
+  ['a log with no-break spaces', LOG.replaceAll(' ', '\u00a0')],
+  [
+    'duckdb_logs with unreadable times',
+    'timestamp,type,message\n8:09.000900,QueryLog,"SELECT 1,\n2"\n8:10.000100,QueryLog,SELECT 3\n',
+  ],
   ['a verbose log', LOG.replaceAll('LOG:  ', '$&00000: ')],
   ['docker logs -t', `CREATE DATABASE\n${LOG}`.replaceAll(/.+/g, `${STAMP} $&`)],
   ['docker compose logs -t', LOG.replaceAll(/.+/g, `\x1b[36mdb-1  | \x1b[0m${STAMP} $&`)],
