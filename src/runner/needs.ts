@@ -48,15 +48,19 @@ export async function needsOf(
  * Why a file cannot run on these sides, or undefined. A side that cannot be queried is assumed to have every extension.
  */
 export function unmetNeed(
-  { extensions, files }: FileNeeds,
+  { extensions, files, lake }: FileNeeds,
   has: readonly LoadedExtensions[],
   { profile }: Pick<Sides, 'profile'>,
 ): string | undefined {
+  const isClient = profile.capabilities.has('ducklake-client')
+  if (lake && !isClient)
+    return 'needs the DuckLake client on both sides: --reference ducklake --subject ducklake:<target> --extension-dir <folder>'
   const sides = ['the reference', 'the subject']
   for (const [at, present] of has.entries()) {
     const missing = extensions.find((name) => present && !present.has(name))
     if (missing !== undefined) return `needs the extension ${missing}, which ${sides[at]} lacks`
   }
-  if (!files || profile.capabilities.has('attach-file')) return undefined
+  // A DuckLake client runs on this machine, wherever its catalog is.
+  if (!files || isClient || profile.capabilities.has('attach-file')) return undefined
   return 'uses files, and nobody said where both sides see the same ones (--subject-files)'
 }

@@ -10,11 +10,15 @@ import {
 
 export const EXPORTED_SCHEMA = 'goldeneye_case'
 
-export function placeholdersOf(plan: Plan): readonly Placeholder[] {
+export function placeholdersOf(plan: Plan, setup: readonly string[] = []): readonly Placeholder[] {
   const all = statementsOf(plan).flatMap(({ sql, postgres = '', params }) =>
     [sql, postgres, ...params.map(({ text }) => text ?? '')].flatMap(placeholdersIn),
   )
-  return [...new Map(all.map((one) => [placeholderText(one), one])).values()]
+  return [
+    ...new Map(
+      [...all, ...setup.flatMap(placeholdersIn)].map((one) => [placeholderText(one), one]),
+    ).values(),
+  ]
 }
 
 /** Replaces placeholders by names, as every target does. A result of `special` takes precedence. */
@@ -60,3 +64,10 @@ export interface ReferenceAnswer {
 
 /** The reference's answers to each step of a case, in order; empty for a step that is not a statement. */
 export type ReferenceAnswers = readonly (readonly ReferenceAnswer[])[]
+
+/** Whether the statement guard refused a step. Its message is goldeneye's, and no database would give it. */
+export function isNotSent(answers: readonly ReferenceAnswer[]): boolean {
+  return answers.some(
+    ({ outcome }) => outcome.kind === 'error' && outcome.errorClass === 'not-sent',
+  )
+}

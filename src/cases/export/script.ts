@@ -5,9 +5,16 @@ import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
 import { printDelivery } from '../wire-form.js'
-import { aboutCase, aboutNodes, type ReferenceAnswer, type ReferenceAnswers } from './places.js'
+import {
+  aboutCase,
+  aboutNodes,
+  isNotSent,
+  type ReferenceAnswer,
+  type ReferenceAnswers,
+} from './places.js'
 import { SCRIPT_COMPARISON } from './script-comparison.js'
 import { SCRIPT_RUNTIME } from './script-runtime.js'
+import { makeStandalone } from './standalone.js'
 
 export interface ScriptOptions {
   readonly answers: ReferenceAnswers
@@ -17,7 +24,7 @@ export interface ScriptOptions {
 
 /** Exports a case as one file that needs only `pg` and `@duckdb/node-api`, and says where the two sides differ. */
 export function exportScript(whole: Case, { answers, oids }: ScriptOptions): string {
-  const plan = applySpellings(whole.plan)
+  const plan = makeStandalone(applySpellings(whole.plan))
   const steps = plan.steps.map((step, index) => stepText(step, answers[index] ?? []))
   const used = usedOids(answers, oids)
   return `${[
@@ -87,6 +94,7 @@ function statementFields(statement: Statement, answers: readonly ReferenceAnswer
     ...(params.length > 0 ? { params } : {}),
     ...(rows.some((rule) => rule !== 'bag') ? { rows } : {}),
     ...notesOf(statement),
+    ...(isNotSent(answers) && { skip: 'goldeneye did not send it' }),
   }
 }
 

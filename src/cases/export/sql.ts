@@ -1,35 +1,49 @@
 import type { Case } from '../../model/case.js'
-import type { Step } from '../../model/plan.js'
-import type { CopyData, Statement } from '../../model/statement.js'
-import { isCopyFromStdin } from '../../sql/copy-from-stdin.js'
+import { type Plan, type Step, statementAt, statementsOf } from '../../model/plan.js'
+import type { Statement } from '../../model/statement.js'
+import { asksForCopyData } from '../../sql/copy-from-stdin.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isSignificant, tokenize } from '../../sql/lexer.js'
 import { withLiterals } from '../../sql/parameters.js'
 import { type Placeholder, placeholderText } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
-import { printCopyLines } from '../copy-data.js'
 import { printDelivery } from '../wire-form.js'
 import { aboutCase, aboutNodes, EXPORTED_SCHEMA, placeholdersOf, withPlaces } from './places.js'
+import { findLakeSetup, makeStandalone } from './standalone.js'
 
 /** Exports a case as a script for the DuckDB shell or psql. */
 export function exportSql(whole: Case): string {
-  const plan = applySpellings(whole.plan)
-  const places = placeholdersOf(plan)
+  const plan = makeStandalone(applySpellings(whole.plan))
+  const setup = findLakeSetup(plan)
+  const places = placeholdersOf(plan, setup)
   const lines = [
     `-- ${aboutCase(whole)}`,
-    '-- In a shell: duckdb < this.sql, or psql -f this.sql',
+    ...usageLines(plan, setup.length > 0),
     ...sessionNotes(whole),
     ...places.flatMap(placeNote),
     '',
     ...schemaLines(places),
+    ...setup.flatMap((sql) => ['LOAD ducklake;', `${withPlaces(sql, () => undefined)};`]),
   ]
   let current = plan.sessions.length > 1 ? undefined : plan.sessions[0]?.name
-  for (const step of plan.steps) {
+  for (const [index, step] of plan.steps.entries()) {
     if (step.session !== current) lines.push(`-- session ${step.session}`)
     current = step.session
+    if (statementAt(whole.plan, index)?.copyData) lines.push('-- sent as: COPY FROM STDIN')
     lines.push(...stepLines(step))
   }
   return `${lines.join('\n')}\n`
+}
+
+function usageLines(plan: Plan, usesLake: boolean): readonly string[] {
+  const duckdb = '-- In a shell: duckdb < this.sql'
+  if (usesLake) return [duckdb]
+  return statementsOf(plan).some(({ postgres }) => postgres !== undefined)
+    ? [
+        duckdb,
+        '-- For PostgreSQL, first replace the statements that have an alternative in a comment.',
+      ]
+    : [`${duckdb}, or psql -f this.sql`]
 }
 
 function sessionNotes({ plan }: Case): readonly string[] {
@@ -90,25 +104,17 @@ function statementLines(statement: Statement): readonly string[] {
             '--     ',
           ),
         ]),
-    ...(statement.copyData ? withCopyData(text, statement.copyData) : terminated(text)),
+    ...(asksForCopyData(text)
+      ? [
+          '-- the data of this COPY cannot stand in a script; the case file has it:',
+          ...commented(text),
+        ]
+      : terminated(text)),
   ]
 }
 
 function commented(text: string, mark = '-- '): readonly string[] {
   return text.split(/\r\n?|\n/).map((line) => `${mark}${line}`)
-}
-
-/** The statement with its data for psql. What no script can hold is commented out: psql would wait for the data. */
-function withCopyData(text: string, data: CopyData): readonly string[] {
-  // psql sends whole lines, and the text formats of COPY ignore the line end that this adds.
-  const isCut = 'text' in data && data.text !== '' && !data.text.endsWith('\n')
-  const lines = printCopyLines(isCut ? { text: `${data.text}\n` } : data)
-  const isWritable = lines !== undefined && isCopyFromStdin(text) && terminated(text).length === 1
-  if (isWritable) return [...terminated(text), lines]
-  return [
-    '-- the data of this COPY cannot stand in a script; the case file has it:',
-    ...commented(text),
-  ]
 }
 
 /** A text with an unclosed quote or comment is commented out, because it would swallow the rest of the script. */

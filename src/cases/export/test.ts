@@ -3,6 +3,7 @@ import { unreachable } from '../../model/errors.js'
 import type { Done, Failure, Rows } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
+import { asksForCopyData } from '../../sql/copy-from-stdin.js'
 import { withLiterals } from '../../sql/parameters.js'
 import type { Placeholder } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
@@ -14,11 +15,13 @@ import {
   aboutCase,
   aboutNodes,
   EXPORTED_SCHEMA,
+  isNotSent,
   placeholdersOf,
   type ReferenceAnswer,
   type ReferenceAnswers,
   withPlaces,
 } from './places.js'
+import { findLakeSetup, makeStandalone } from './standalone.js'
 import { recordText, resultLines, typeLetters } from './test-result.js'
 
 export interface TestOptions {
@@ -28,13 +31,21 @@ export interface TestOptions {
 
 /** Exports a case as a sqllogictest file. What the format cannot express is written as a comment. */
 export function exportTest(whole: Case, options: TestOptions): string {
-  const plan = applySpellings(whole.plan)
+  const plan = makeStandalone(applySpellings(whole.plan))
+  const setup = findLakeSetup(plan)
   const main = mainSession(plan, options.answers)
-  const writer = new TestWriter(main, placeholdersOf(plan))
-  const records = plan.steps.flatMap((step, index) =>
-    writer.step(step, options.answers[index] ?? []),
-  )
-  return `${[...header(whole, options.name), ...writer.places(plan), ...records].join('\n\n')}\n`
+  const writer = new TestWriter(main, placeholdersOf(plan, setup))
+  const records = plan.steps.flatMap((step, index) => {
+    const answers = options.answers[index] ?? []
+    // An INSERT would not fail in the same way as the COPY that it replaces.
+    const original = whole.plan.steps[index]
+    const isFailedCopy =
+      original?.kind === 'statement' &&
+      original.statement.copyData &&
+      answers[0]?.outcome.kind === 'error'
+    return writer.step(isFailedCopy ? original : step, answers)
+  })
+  return `${[...header(whole, options.name), ...writer.lakeSetup(setup), ...writer.places(plan), ...records].join('\n\n')}\n`
 }
 
 function header(whole: Case, name: string): readonly string[] {
@@ -72,6 +83,15 @@ class TestWriter {
     this.folders = placeholders.flatMap(({ kind, name }) => (kind === 'dir' ? [name ?? ''] : []))
   }
 
+  lakeSetup(statements: readonly string[]): readonly Record[] {
+    if (statements.length === 0) return []
+    return [
+      'require ducklake',
+      'require parquet',
+      ...statements.map((sql) => `statement ok\n${this.withPlaces(sql)}`),
+    ]
+  }
+
   places({ sessions }: Plan): readonly Record[] {
     const secrets = this.placeholders.filter(({ kind }) => kind === 'secret')
     const needed = secrets.map(({ name }) => `require-env ${secretVariable(name ?? '')}`)
@@ -92,7 +112,9 @@ class TestWriter {
     const note = noteOf(statement)
     const { describeOnly, cancelAfterMs, abandon } = statement.wire ?? {}
     if (describeOnly) return [`${note}\n${commented(statement.sql)}`]
-    if (statement.copyData)
+    if (isNotSent(answers))
+      return [commentedOut('goldeneye did not send this statement', statement.sql)]
+    if (asksForCopyData(statement.sql))
       return [commentedOut('sends data, which this format cannot say', statement.sql)]
     const whole = this.withPlaces(withLiterals(statement))
     const slices = splitStatements(whole).map(({ text }) => text)
@@ -191,10 +213,10 @@ function unsayable({ rows }: Rows): string | undefined {
   return rows.flat().some((cell) => cell?.includes('${dir:')) ? 'it names a folder' : undefined
 }
 
-/** Only DuckDB's exception type, because errors are compared by that. */
+/** Only DuckDB's exception type, because errors are compared by that. A message without one is not DuckDB's. */
 function errorText({ message }: Failure): string {
   const type = /^[A-Za-z ]+ Error(?=:)/.exec(message)?.[0]
-  return type ?? oneLine(message)
+  return type ?? ''
 }
 
 function noteOf(statement: Statement): string {

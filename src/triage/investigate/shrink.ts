@@ -1,5 +1,6 @@
 import type { Case } from '../../model/case.js'
 import type { Oracle } from '../../model/verdict.js'
+import { keepsTranslations } from '../../reduce/dialects.js'
 import { type Reduction, reduceCase } from '../../reduce/reduce.js'
 import type { CandidateResult, ReduceOptions } from '../../reduce/search.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
@@ -97,10 +98,12 @@ export async function shrink(
 
 function common(
   { original, shouldStop, grammar, signature }: ShrinkTask,
+  { profile }: Sides,
   { lanes, maxExecutions = REDUCE_EXECUTIONS_MAX, journal, onProgress }: ShrinkOptions,
 ): ReduceOptions {
   const workers = lanes?.length ?? 1
-  const mayFail = stillAsks(original.plan)
+  const filters = [stillAsks(original.plan), keepsTranslations(original, profile)]
+  const mayFail = (plan: Case['plan']) => filters.every((accepts) => accepts?.(plan) !== false)
   const limits = { maxExecutions, shouldStop, mayFail, workers }
   return { ...limits, grammar, onProgress, ...journal?.(signature) }
 }
@@ -119,7 +122,7 @@ async function reduceSure(
     attempts: () => 1,
     isKept: options.journal !== undefined,
   })
-  const how = { ...common(task, options), mismatch: task.runs.last?.mismatch }
+  const how = { ...common(task, sides, options), mismatch: task.runs.last?.mismatch }
   const reduction = await reduceCase(task.original, runner.stillFails, how)
   const count = (times: number) =>
     unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
@@ -154,7 +157,7 @@ async function reduceFlaky(
   const count = (candidate: Case) =>
     countRuns(candidate.plan, task.signature, sides, { ...task, times: FLAKY_RUNS })
   const reduction = await reduceCase(task.original, runner.stillFails, {
-    ...common(task, options),
+    ...common(task, sides, options),
     isFlaky: true,
     onlySteps: isSeldom(task.runs),
     isSound: async (smaller) => {

@@ -22,6 +22,7 @@ import {
   type Translation,
 } from './source.js'
 import { changeColumn, type Index, type Table } from './tables.js'
+import { findUnsupported } from './unsupported.js'
 
 /** Translates each action of an ALTER TABLE separately, because DuckDB takes one at a time. */
 export function alterTable(source: Source, node: AlterTableStmt, context: Context): Translation {
@@ -159,6 +160,8 @@ class Action {
 
   private changeType({ typeName = {}, raw_default: using }: ColumnDef): Translation {
     const { source, place, column, name } = this
+    const unsupported = findUnsupported(using, this.context)
+    if (unsupported) return [unsupported]
     const type = readType(source, typeName)
     const method = this.chooseMethod([name])
     if (

@@ -3,6 +3,7 @@ import { closingBracket } from '../../../sql/brackets.js'
 import type { Context } from './context.js'
 import { columnsIn, identifier, namesIn } from './names.js'
 import { type BothTexts, has, joinTexts, type Range, type Source } from './source.js'
+import { findUnsupported } from './unsupported.js'
 
 export interface TableConstraint {
   /** The given name, or the one that PostgreSQL generates. */
@@ -72,14 +73,22 @@ export function omitConstraint(constraint: Constraint, context: Context): boolea
   return what !== undefined
 }
 
-function findOmission(constraint: Constraint, { origin }: Context): string | undefined {
+function findOmission(constraint: Constraint, context: Context): string | undefined {
+  const { origin } = context
   const { contype = '', raw_expr: expression, pktable } = constraint
   if (contype === 'CONSTR_FOREIGN') {
     const isAltered = origin.alteredTables?.has(pktable?.relname?.toLowerCase() ?? '')
     return origin.isPostgres || isAltered || hasActions(constraint) ? 'foreign keys' : undefined
   }
-  if (contype === 'CONSTR_CHECK' && (callsOwnFunction(expression) || comparesWithList(expression)))
+  if (
+    contype === 'CONSTR_CHECK' &&
+    (callsOwnFunction(expression) ||
+      comparesWithList(expression) ||
+      findUnsupported(expression, context))
+  )
     return 'checks that DuckDB cannot evaluate'
+  if (contype === 'CONSTR_GENERATED' && findUnsupported(expression, context))
+    return 'column expressions that DuckDB cannot evaluate'
   if (constraint.nulls_not_distinct) return 'keys with NULLS NOT DISTINCT'
   if (contype === 'CONSTR_EXCLUSION') return 'exclusion constraints'
   return contype.startsWith('CONSTR_ATTR_') ? 'DEFERRABLE clauses' : undefined

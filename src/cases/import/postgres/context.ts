@@ -9,6 +9,8 @@ export class Context {
   session = new SessionState((sql) => [{ sql }])
   readonly tables = new Tables(() => this.session)
   readonly types: Types
+  /** The functions that the input defines. */
+  readonly functions = new Map<string, 'macro' | 'skipped'>()
   private readonly notes = new Map<string, number>()
   private readonly nameUses = new Map<string, number>()
 

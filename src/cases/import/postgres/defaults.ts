@@ -7,6 +7,7 @@ import { literalFor } from './expressions.js'
 import { namesIn } from './names.js'
 import { nextValue, type Sequence } from './sequences.js'
 import { as, findNodes, type Range, type Source } from './source.js'
+import { isMissingFunction, RANDOM_FUNCTIONS } from './unsupported.js'
 
 /** The range is that of the whole clause. */
 interface DefaultPlace extends Range {
@@ -29,7 +30,6 @@ const CLOCKS: readonly (readonly [name: RegExp, type: string, literal: string])[
   [/^localtime$/, 'TIME', "'00:00:00'"],
   [/^timeofday$/, 'TEXT', "'2000-01-01 00:00:00+00'"],
 ]
-const RANDOM = /^(?:random|gen_random_uuid|uuid(?:v[47])?|uuid_generate_v(?:1|1mc|4|7))$/
 
 /**
  * Makes a DEFAULT clause deterministic, so that both sides store the same rows. Omitting the clause would not do:
@@ -42,9 +42,13 @@ export function editDefault(
 ): Pick<Column, 'default' | 'sequence'> {
   const { expression, type, sequence } = place
   const value = { from: source.find(/^DEFAULT$/, place.from) + 1, to: place.to }
-  const calls = findCalls(source, expression)
-  if (calls.some(({ name, isUnknown }) => isUnknown && !RANDOM.test(name) && !findClock(name))) {
-    context.note('defaults that call a user-defined or session function are omitted')
+  const calls = findCalls(source, expression, context)
+  if (
+    calls.some(
+      ({ name, isUnknown }) => isUnknown && !RANDOM_FUNCTIONS.test(name) && !findClock(name),
+    )
+  ) {
+    context.note('defaults that DuckDB cannot evaluate are omitted')
     source.replace(place, '')
     return {}
   }
@@ -55,7 +59,7 @@ export function editDefault(
       const isBare = from === value.from && to === value.to && /^(?:timestamp|date)/i.test(type)
       source.replace({ from, to }, isBare ? literal : `${clockType} ${literal}`)
       context.note('clock defaults are fixed at 2000-01-01')
-    } else if (RANDOM.test(name)) {
+    } else if (RANDOM_FUNCTIONS.test(name)) {
       const next = nextValue(sequence)
       source.replace(
         { from, to },
@@ -72,7 +76,7 @@ export function editDefault(
   if (list) source.replace(value, `${list.text}::${type}`)
   return {
     default: source.written(value),
-    ...(calls.some(({ name }) => RANDOM.test(name)) && { sequence }),
+    ...(calls.some(({ name }) => RANDOM_FUNCTIONS.test(name)) && { sequence }),
   }
 }
 
@@ -86,7 +90,11 @@ interface Call extends Range {
   readonly isUnknown: boolean
 }
 
-function findCalls(source: Source, expression: Node | undefined): readonly Call[] {
+function findCalls(
+  source: Source,
+  expression: Node | undefined,
+  context: Context,
+): readonly Call[] {
   const rangeAt = (location: number | undefined): Range => {
     const from = source.at(location)
     const end = source.nameEnd(from)
@@ -96,7 +104,7 @@ function findCalls(source: Source, expression: Node | undefined): readonly Call[
     ...findNodes('FuncCall', expression).map(({ funcname, location }) => ({
       ...rangeAt(location),
       name: namesIn(funcname).at(-1) ?? '',
-      isUnknown: callsOwnFunction({ funcname }),
+      isUnknown: callsOwnFunction({ funcname }) || isMissingFunction(funcname, context),
     })),
     ...findNodes('SQLValueFunction', expression).map(({ location }) => ({
       ...rangeAt(location),

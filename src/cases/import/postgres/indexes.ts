@@ -5,6 +5,7 @@ import { columnsIn, identifier } from './names.js'
 import { printDropIndex, redefineTable } from './redefine.js'
 import { findNodes, type Source, type Translation } from './source.js'
 import type { Index, Table } from './tables.js'
+import { findUnsupported } from './unsupported.js'
 
 export const OMITTED_OBJECT = 'refers to an index or constraint that was skipped'
 
@@ -19,7 +20,7 @@ export function createIndex(source: Source, node: IndexStmt, context: Context): 
   const nameEnd = source.nameEnd(source.at(relation?.location))
   const open = source.word(nameEnd) === 'USING' ? nameEnd + 2 : nameEnd
   const end = closingBracket(source.tokens, open) + 1
-  const reason = findSkipReason(node, table, named)
+  const reason = findSkipReason(node, table, named) ?? findUnsupported(node.indexParams, context)
   const keys = reason ? undefined : source.written({ from: open, to: end })
   const isNew = table && !table.indexes.some((index) => index.name === name)
   const after = isNew && {

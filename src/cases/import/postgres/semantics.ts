@@ -58,12 +58,7 @@ function keepFractionalSeconds(source: Source, call: FuncCall): void {
 function keepIntegerDivision(source: Source, tables: Tables): void {
   for (const { name, lexpr, rexpr, location } of findNodes('A_Expr', source.tree)) {
     if (namesIn(name)[0] !== '/') continue
-    const relations = [
-      as('UpdateStmt', source.tree)?.relation,
-      as('DeleteStmt', source.tree)?.relation,
-      ...findNodes('RangeVar', source.tree),
-    ]
-    const columns = relations.flatMap((one) => tables.find(one)?.columns ?? [])
+    const columns = tables.findColumnsIn(source.tree)
     const from = source.at(location)
     if (source.word(from) === '/' && isInteger(lexpr, columns) && isInteger(rexpr, columns))
       source.replace({ from, to: from + 1 }, '//', 'duckdb')

@@ -6,7 +6,7 @@ import type { Column } from './columns.js'
 import type { TableConstraint } from './constraints.js'
 import { identifier } from './names.js'
 import type { SessionState } from './session-state.js'
-import type { BothTexts } from './source.js'
+import { type BothTexts, has } from './source.js'
 
 /** An index, or a unique constraint that was added to an existing table. */
 export interface Index {
@@ -67,6 +67,17 @@ export class Tables {
       if (table && index) return { table, index }
     }
     return undefined
+  }
+
+  /** The columns of all known tables that a statement names. */
+  findColumnsIn(tree: unknown): readonly Column[] {
+    const columns: Column[] = []
+    has(tree, (name, value) => {
+      if (name === 'RangeVar' || name === 'relation')
+        columns.push(...(this.all.get(this.keyOf(value as RangeVar))?.columns ?? []))
+      return false
+    })
+    return columns
   }
 
   list(): readonly Table[] {

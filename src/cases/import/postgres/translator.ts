@@ -1,4 +1,4 @@
-import type { A_Expr, Node, TransactionStmt, VariableSetStmt } from 'libpg-query'
+import type { TransactionStmt, VariableSetStmt } from 'libpg-query'
 import { cachedByText } from '../../../sql/cached-by-text.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
@@ -17,15 +17,8 @@ import { renameObject } from './rename.js'
 import { editResults, keepPostgresSemantics } from './semantics.js'
 import { sequenceOptions } from './sequences.js'
 import { SessionState } from './session-state.js'
-import {
-  as,
-  type BothTexts,
-  has,
-  type NodeOf,
-  Source,
-  type Tag,
-  type Translation,
-} from './source.js'
+import { as, type BothTexts, type NodeOf, Source, type Tag, type Translation } from './source.js'
+import { findUnsupported, writesRandomRows } from './unsupported.js'
 import { editInsert, meansBytes } from './values.js'
 
 type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Translation }
@@ -35,6 +28,10 @@ const SHARED: ReadonlySet<string> = new Set([
   ...['UpdateStmt', 'DeleteStmt', 'MergeStmt', 'ExplainStmt', 'ExecuteStmt', 'CallStmt'],
   ...['CheckPointStmt', 'VacuumStmt', 'DeallocateStmt', 'LoadStmt', 'AlterObjectSchemaStmt'],
 ])
+
+/** Statements whose rule omits only the clause with an unsupported expression. */
+const DEFINITIONS = /^(?:Create|AlterTable|Index|CreateDomain|CreateFunction)Stmt$/
+const MACRO = /\bCREATE\s+(?:\w+\s+){0,3}(?:MACRO|FUNCTION)\s+(?:IF NOT EXISTS\s+)?(?:\w+\.)?(\w+)/i
 
 /** Translates PostgreSQL's SQL into statements that mean the same on both sides, and skips what has no equivalent. */
 export class Translator {
@@ -105,20 +102,27 @@ export class Translator {
     const { tables, types } = this.context
     if (!source) {
       tables.forgetChangedBy(sql)
+      const macro = MACRO.exec(sql)?.[1]
+      if (macro) this.context.functions.set(macro.toLowerCase(), 'macro')
       return [{ sql }]
     }
     const [[tag = '', node] = []] = Object.entries(source.tree)
     const rule = this.rules[tag as Tag] as
       | ((source: Source, node: unknown) => Translation)
       | undefined
-    if (usesJsonb(source)) return ['only PostgreSQL has operators of jsonb']
+    const unsupported = DEFINITIONS.test(tag)
+      ? undefined
+      : findUnsupported(source.tree, this.context)
+    if (unsupported) return [unsupported]
+    if (this.origin.isPostgres && writesRandomRows(source.tree))
+      return ['stores a random value in each row, so the sides would differ']
     quoteNames(source, this.origin.isPostgres)
     editExpressions(source, types)
     if (this.origin.isPostgres) keepPostgresSemantics(source, tables)
     if (meansBytes(source, tables)) editBytes(source)
     if (rule) return rule(source, node)
     if (SHARED.has(tag)) return [source.written()]
-    const words = /^(?:CREATE|ALTER|DROP) \w+|^\w+/i.exec(
+    const words = /^(?:CREATE(?: OR REPLACE)?|ALTER|DROP) \w+|^\w+/i.exec(
       source.tokens.map(({ text }) => text).join(' '),
     )
     return [`only PostgreSQL has ${words?.[0].toUpperCase()}`]
@@ -136,11 +140,11 @@ export class Translator {
     SelectStmt: (source, node) => {
       const { targetList: [only, ...others] = [], fromClause } = node
       editResults(source, node, this.origin)
-      // `SELECT setval(...)`, and `SELECT * FROM pg_restore_relation_stats(...)` as pg_dump 18 writes it.
+      // `SELECT pg_advisory_lock(1)`, and `SELECT * FROM pg_restore_relation_stats(...)` as pg_dump 18 writes it.
       const from = as('List', as('RangeFunction', fromClause?.[0])?.functions?.[0])?.items?.[0]
       const call = as('FuncCall', fromClause ? from : as('ResTarget', only)?.val)
       const called = others.length === 0 ? namesIn(call?.funcname).at(-1) : undefined
-      const own = fromClause ? /^pg_restore_\w+_stats$/ : /^(?:set_config|setval|pg_\w+)$/
+      const own = fromClause ? /^pg_restore_\w+_stats$/ : /^pg_\w+$/
       return called && own.test(called) ? [`only PostgreSQL has ${called}()`] : [source.written()]
     },
     CopyStmt: (source, { options = [] }) => {
@@ -177,6 +181,10 @@ export class Translator {
       this.origin.isPostgres ? ['only PostgreSQL has comments on all objects'] : [source.written()],
     CreateEnumStmt: (source, node) => createEnum(source, node, this.context),
     AlterEnumStmt: (_, node) => alterEnum(node, this.context),
+    CreateFunctionStmt: (_, { funcname }) => {
+      this.context.functions.set(namesIn(funcname).at(-1) ?? '', 'skipped')
+      return ['only PostgreSQL has CREATE FUNCTION']
+    },
     CreateDomainStmt: (source, { domainname, typeName = {} }) => {
       this.context.types.define(namesIn(domainname), this.context.types.written(source, typeName))
       return ['only PostgreSQL has domains; columns have the type below it']
@@ -223,17 +231,6 @@ export class Translator {
 /** Translating takes much longer than making the form of a text. */
 function newForms() {
   return cachedByText((_): { staysAsItIs: boolean } => ({ staysAsItIs: false }))
-}
-
-/** `meta @> '{"a":1}'::jsonb`. On both sides the columns have `json`, which has `->` and `->>` alone. */
-function usesJsonb({ tree }: Source): boolean {
-  return has(tree, (name, value) => {
-    if (name !== 'A_Expr') return false
-    const { name: sign, lexpr, rexpr } = value as A_Expr
-    const isJsonb = (one: Node | undefined) =>
-      namesIn(as('TypeCast', one)?.typeName?.names).at(-1) === 'jsonb'
-    return !namesIn(sign)[0]?.startsWith('->') && (isJsonb(lexpr) || isJsonb(rexpr))
-  })
 }
 
 /** DuckDB has one isolation level, and no savepoints. */

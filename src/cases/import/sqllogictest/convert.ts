@@ -7,6 +7,7 @@ import { significantTokens, tokenize } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
 import { IncludedFiles } from '../psql/included-files.js'
 import { SkipCount } from '../skips.js'
+import { LakeStatements, type Suited } from './lake-statements.js'
 import { testNameOf } from './repository.js'
 import { BUILD_DIRECTORY, UNKNOWN_REPOSITORY } from './substitute.js'
 import { TestFile } from './test-file.js'
@@ -49,6 +50,8 @@ const SHOWS =
 
 /** How to compare a statement that queries the whole endpoint, where others have objects, too. Undefined for any other. */
 function aboutEndpoint(sql: string): Comparison | undefined {
+  if (/\b(?:ducklake_)?settings\s*\(/i.test(sql))
+    return { rows: 'count', because: 'the lakes have different kinds of catalog' }
   if (!(SHOWS.test(sql) || CATALOG.test(sql))) return undefined
   return { rows: 'none', because: 'it asks about the whole endpoint, where others have things too' }
 }
@@ -57,6 +60,8 @@ export interface FileNeeds {
   readonly extensions: readonly string[]
   /** Whether it reads or writes files, so that both targets need access to the same ones. */
   readonly files: boolean
+  /** Whether it attaches a lake whose catalog the targets provide. */
+  readonly lake?: boolean
 }
 
 export interface SqlLogicOptions {
@@ -82,17 +87,25 @@ export function convertSqlLogicTest(
   const places = { folders: [folder, root], root }
   const file = new TestFile(text, fileName, { run, skips, files, places, around: [] })
   file.follow()
-  const suited = suitedSteps(run.steps, repository, skips)
+  const usesLake = run.extensions.has('ducklake') || /'ducklake:/i.test(text)
+  const lake = usesLake ? new LakeStatements() : undefined
+  const adapt = (sql: string): Suited => {
+    const one = suitedStatement(sql, repository)
+    return lake && one.kind === 'send' ? lake.adapt(one.sql) : one
+  }
+  const suited = suitedSteps(run.steps, adapt, skips)
   const texts = suited.flatMap((step) => (step.kind === 'statement' ? step.sql : []))
   const needs = {
     extensions: [...run.extensions],
     files: texts.some((sql) => touchesFiles(sql, repository)),
+    ...(lake?.isAttached && { lake: true }),
   }
   const { plan, lines, sources } = planOf(suited, file.dialect === 'sqlite')
   const found = texts.length + skips.total
   return {
     case: { header: {}, plan },
     needs,
+    remarks: lake?.remarks(),
     lines,
     sources,
     skipped: skips.list(),
@@ -154,11 +167,6 @@ function withoutSemicolon(sql: string): string {
   return slices.length === 1 ? (slices[0]?.text ?? sql) : sql
 }
 
-/** `skip`: only this statement is left out. `leave`: the rest of the file, too. */
-type Suited =
-  | { readonly kind: 'send'; readonly sql: string }
-  | { readonly kind: 'skip' | 'leave'; readonly because: string }
-
 const REPOSITORY_PATH = /^(['"])(?:\.\/)?((?:data|test|third_party|extension)\/[^'"]*)\1$/
 
 const SKIPPED: readonly (readonly [RegExp, string])[] = [
@@ -181,7 +189,7 @@ const IMPORTS = /^\s*IMPORT\s+DATABASE\b/i
 /** Leaves out what cannot be sent. The file ends at a statement without which the later ones mean something else. */
 function suitedSteps(
   steps: readonly UnrolledStep[],
-  repository: string | undefined,
+  adapt: (sql: string) => Suited,
   skips: SkipCount,
 ): readonly UnrolledStep[] {
   const kept: UnrolledStep[] = []
@@ -191,8 +199,7 @@ function suitedSteps(
       if (left === undefined) kept.push(step)
       continue
     }
-    const suited: Suited =
-      left === undefined ? suitedStatement(step.sql, repository) : { kind: 'skip', because: left }
+    const suited: Suited = left === undefined ? adapt(step.sql) : { kind: 'skip', because: left }
     if (suited.kind === 'leave') left = suited.because
     if (suited.kind === 'send') kept.push({ ...step, sql: suited.sql })
     else skips.add(suited.because, step.sql, { line: step.line })

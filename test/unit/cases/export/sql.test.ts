@@ -67,17 +67,18 @@ test('what is broken on purpose takes nothing with it', () => {
   }
 })
 
-test('the data of COPY stands behind it, or the statement is left out with its reason', () => {
+test('COPY becomes INSERT, or is left out with its reason', () => {
   const text = sqlOf(
     'COPY t FROM stdin;\n1\tit\'s\n\\.\n-- @data "2"\nCOPY t FROM stdin;\n-- @data hex 00\nCOPY t FROM stdin;\n',
   )
   expect(text.split('\n').slice(3, -1)).toEqual([
-    'COPY t FROM stdin;',
-    "1\tit's",
-    '\\.',
-    'COPY t FROM stdin;',
-    '2',
-    '\\.',
+    '-- sent as: COPY FROM STDIN',
+    'INSERT INTO t VALUES',
+    "  ('1', 'it''s');",
+    '-- sent as: COPY FROM STDIN',
+    'INSERT INTO t VALUES',
+    "  ('2');",
+    '-- sent as: COPY FROM STDIN',
     '-- the data of this COPY cannot stand in a script; the case file has it:',
     '-- COPY t FROM stdin',
   ])

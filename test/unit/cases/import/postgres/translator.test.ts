@@ -2,6 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { arrayOf } from '../../../../../src/cases/import/postgres/expressions.js'
 import { Translator } from '../../../../../src/cases/import/postgres/translator.js'
+import { POSTGRES_FUNCTIONS } from '../../../../../src/cases/import/postgres/unsupported.js'
+import { evaluateInDuckDB } from '../../../../../src/targets/duckdb/evaluate.js'
 
 const OF_DUMP = { isPostgres: true }
 const BY_HAND = { isPostgres: false }
@@ -285,4 +287,40 @@ test.each([
   const reasons = all.filter((text) => text.startsWith('only PostgreSQL'))
   expect(all.filter((text) => !reasons.includes(text)).join('; ')).toBe(expected)
   expect(reasons.join()).toMatch(reason)
+})
+
+test.each([
+  ["UPDATE t SET a = to_char(now(), 'YYYY')", 'only PostgreSQL has to_char()'],
+  ["UPDATE t SET doc = doc - 'key'", 'only PostgreSQL has operators of jsonb'],
+  ['SELECT slug(a) FROM t', 'only PostgreSQL has slug()'],
+  [
+    "DELETE FROM t WHERE a ~ 'x'",
+    'matches a regular expression, which DuckDB interprets differently',
+  ],
+  [
+    'UPDATE t SET a = gen_random_uuid()',
+    'stores a random value in each row, so the sides would differ',
+  ],
+  ["CREATE TABLE u (a text DEFAULT slug('') CHECK (a ~ '^x'))", 'CREATE TABLE u (a text)'],
+])('what has no exact translation is skipped: %s', (sql, expected) => {
+  const setup = [
+    'CREATE TABLE t (a text, doc jsonb)',
+    "CREATE FUNCTION slug(text) RETURNS text AS 'SELECT $1' LANGUAGE sql",
+  ]
+  expect(translated(OF_DUMP, ...setup, sql).at(-1)).toEqual([expected])
+})
+
+test('omitted and replaced clauses are reported', () => {
+  const translator = new Translator(OF_DUMP)
+  translator.translate('CREATE TABLE t (a int REFERENCES u, b date DEFAULT current_date)')
+  expect(translator.remarks()).toEqual([
+    'on both sides, foreign keys are omitted (1), clock defaults are fixed at 2000-01-01 (1)',
+  ])
+})
+
+test('no function that DuckDB has is skipped', async () => {
+  const outcome = await evaluateInDuckDB('SELECT DISTINCT function_name FROM duckdb_functions()')
+  const names = outcome.kind === 'rows' ? outcome.rows.flat().map(String) : []
+  expect(names).toContain('md5')
+  expect(names.filter((name) => POSTGRES_FUNCTIONS.test(name))).toEqual([])
 })

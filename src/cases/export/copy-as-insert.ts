@@ -1,0 +1,116 @@
+import type { Cell } from '../../model/outcome.js'
+import type { Statement } from '../../model/statement.js'
+import { closingBracket, splitAtCommas } from '../../sql/brackets.js'
+import { copyBytes } from '../../sql/copy-data.js'
+import { type CopyFromStdin, knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
+import { identifierName, quoteString } from '../../sql/identifiers.js'
+import { significantTokens, type Token } from '../../sql/lexer.js'
+import { splitStatements } from '../../sql/split.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { fieldReader } from '../../targets/duckdb/copy-in/cell-readers.js'
+import { CopyDataError } from '../../targets/duckdb/copy-in/copy-data-error.js'
+import { csvRows, textRows } from '../../targets/duckdb/copy-in/field-rows.js'
+import { type ArrayElement, parseArrayText } from '../../values/postgres/pg-array-text.js'
+
+interface Column {
+  readonly name: string
+  readonly type: string
+}
+
+const CLAUSE =
+  /^(?:constraint|primary|unique|check|foreign|not|null|default|references|collate|generated|as)$/i
+
+/** Rewrites COPY FROM STDIN as INSERT, for tools that cannot send COPY data. Pass it every statement in order. */
+export class CopyRewriter {
+  private readonly tables = new Map<string, readonly Column[]>()
+
+  /** Binary or malformed data, and a COPY inside a batch, stay as they are. */
+  rewrite(statement: Statement): Statement {
+    const { copyData, ...rest } = statement
+    const parts = splitStatements(statement.sql)
+    for (const { text } of parts) this.learnColumns(text)
+    const copy = parts.length === 1 ? knownCopyFromStdin(statement.sql) : undefined
+    if (!copy || copy.format === 'binary') return statement
+    const known = this.tables.get(foldName(significantTokens(copy.table).at(-1)?.text)) ?? []
+    const named = copy.columns
+      .map(foldName)
+      .map((name) => known.findLast((one) => one.name === name) ?? { name, type: '' })
+    const columns = named.length > 0 ? named : known
+    const rows = readRows(copyBytes(copyData), copy, columns)
+    if (!rows) return statement
+    const list = copy.columns.join(', ')
+    const print = (isDuckDB: boolean): string => {
+      if (rows.length === 0) return `DELETE FROM ${copy.table} WHERE false`
+      const values = rows.map((row) =>
+        row.map((cell, at) => printLiteral(cell, columns[at]?.type ?? '', isDuckDB)).join(', '),
+      )
+      return `INSERT INTO ${copy.table}${list && ` (${list})`} VALUES\n  (${values.join('),\n  (')})`
+    }
+    const [sql, postgres] = [print(true), print(false)]
+    return { ...rest, sql, postgres: postgres === sql ? undefined : postgres }
+  }
+
+  private learnColumns(sql: string): void {
+    const kind = statementKind(sql)
+    if (kind !== 'CREATE TABLE' && kind !== 'ALTER TABLE') return
+    const tokens = significantTokens(sql)
+    const at = tokens.findIndex(({ text }) => /^(?:\(|add)$/i.test(text))
+    if (at < 0) return
+    const table = foldName(tokens[at - 1]?.text)
+    const isNew = kind === 'CREATE TABLE'
+    const definitions = isNew
+      ? splitAtCommas(tokens.slice(at + 1, closingBracket(tokens, at)))
+      : [tokens.slice(at + (/^column$/i.test(tokens[at + 1]?.text ?? '') ? 2 : 1))]
+    const earlier = isNew ? [] : (this.tables.get(table) ?? [])
+    this.tables.set(table, [...earlier, ...definitions.flatMap((one) => readColumn(sql, one))])
+  }
+}
+
+/** Returns nothing for a constraint or a generated column, which COPY does not fill. */
+function readColumn(sql: string, [name, ...rest]: readonly Token[]): readonly Column[] {
+  const end = rest.findIndex(({ text }) => CLAUSE.test(text))
+  const last = end < 0 ? rest.at(-1) : rest[end - 1]
+  if (!name || !last || CLAUSE.test(name.text) || /^(?:generated|as)$/i.test(rest[end]?.text ?? ''))
+    return []
+  return [
+    { name: foldName(name.text), type: sql.slice(rest[0]?.start, last.start + last.text.length) },
+  ]
+}
+
+function readRows(
+  data: Buffer,
+  copy: CopyFromStdin,
+  columns: readonly Column[],
+): readonly Cell[][] | undefined {
+  try {
+    const bytes = data.toString('latin1')
+    const rows =
+      copy.format === 'csv'
+        ? csvRows(
+            bytes,
+            copy,
+            columns.map(({ name }) => name),
+          )
+        : textRows(bytes, copy)
+    return rows.slice(copy.header === 'no' ? 0 : 1)
+  } catch (error) {
+    if (error instanceof CopyDataError) return undefined
+    throw error
+  }
+}
+
+function printLiteral(cell: Cell, type: string, isDuckDB: boolean): string {
+  const convert = isDuckDB && /^(?:bytea|blob)\b/i.test(type) ? fieldReader('BLOB') : String
+  const print = (value: ArrayElement): string => {
+    if (value === null) return 'NULL'
+    return typeof value === 'string'
+      ? quoteString(convert(value))
+      : `ARRAY[${value.map(print).join(', ')}]`
+  }
+  const elements = cell !== null && type.endsWith(']') ? parseArrayText(cell) : undefined
+  return elements ? `${print(elements)}::${type}` : print(cell)
+}
+
+function foldName(written = ''): string {
+  return identifierName(written).toLowerCase()
+}

@@ -1,0 +1,129 @@
+import { closingBracket, splitAtCommas } from '../../../sql/brackets.js'
+import { identifierName } from '../../../sql/identifiers.js'
+import { significantTokens, type Token } from '../../../sql/lexer.js'
+import { splitStatements } from '../../../sql/split.js'
+import { stringValue } from '../../../sql/string-value.js'
+import { type TextEdit, withEdits } from '../../../sql/text-edits.js'
+import { ownDatabase } from '../../../targets/containment/case-names.js'
+
+/** `skip`: only this statement is left out. `leave`: the rest of the file, too. */
+export type Suited =
+  | { readonly kind: 'send'; readonly sql: string }
+  | { readonly kind: 'skip' | 'leave'; readonly because: string }
+
+/** The secret with which a lake target locates the catalog of a case. */
+const CASE_LAKE = "'ducklake:${db:lake}'"
+const METADATA_PREFIX = '__ducklake_metadata_'
+const CATALOG_OPTIONS = /^(?:METADATA_(?:CATALOG|SCHEMA)|META_TYPE)$/i
+const OWN_FILE = /^'\$\{dir:test\}(?!.*\.\.)/
+
+/**
+ * Moves the catalog of a test file's first lake to the target. The metadata database reaches every schema of the
+ * endpoint, so it keeps a name that the file does not know, and only references to the catalog's tables are mapped to it.
+ */
+export class LakeStatements {
+  private first: { readonly catalog: string; dataPath: string | undefined } | undefined
+  private readonly others = new Set<string>()
+  /** By the file's name for a metadata database: the qualifier of its tables. */
+  private readonly metadata = new Map<string, string>()
+
+  /** Whether a lake has its catalog on the target. */
+  get isAttached(): boolean {
+    return this.first !== undefined
+  }
+
+  remarks(): readonly string[] {
+    return this.others.size === 0
+      ? []
+      : ['only the first lake has its catalog on the subject; the others use local files']
+  }
+
+  adapt(sql: string): Suited {
+    const edits: TextEdit[] = []
+    for (const { text, start, end } of splitStatements(sql)) {
+      const tokens = significantTokens(text)
+      const because = findHazard(tokens)
+      if (because !== undefined) return { kind: 'leave', because }
+      const isAttach = /^attach$/i.test(tokens[0]?.text ?? '')
+      edits.push({
+        start,
+        end,
+        text: isAttach ? this.attach(text, tokens) : this.mapMetadata(text, tokens),
+      })
+    }
+    return { kind: 'send', sql: withEdits(sql, edits) }
+  }
+
+  private attach(sql: string, tokens: readonly Token[]): string {
+    const at = tokens.findIndex(({ kind }) => kind === 'string')
+    const path = tokens[at]
+    const open = tokens.findIndex(({ text }) => text === '(')
+    const options =
+      open < 0 ? [] : splitAtCommas(tokens.slice(open + 1, closingBracket(tokens, open)))
+    const find = (name: string) => options.find(([key]) => key?.text.toUpperCase() === name)
+    const readOption = (name: string) =>
+      find(name)?.[1]
+        ?.text.replaceAll(/^['"]|['"]$/g, '')
+        .toLowerCase()
+    if (!path || !(/^'ducklake:/i.test(path.text) || readOption('TYPE') === 'ducklake')) return sql
+    const location = stringValue(path.text).replace(/^ducklake:/i, '')
+    // A bare word names a secret of the file.
+    if (/^\w*$/.test(location)) return sql
+    const print = (option: readonly Token[]) => sql.slice(option[0]?.start, endOf(option.at(-1)))
+    const dataPath = find('DATA_PATH')
+    const catalog = `${location} ${readOption('METADATA_SCHEMA')}`
+    this.first ??= { catalog, dataPath: undefined }
+    const isFirst = this.first.catalog === catalog
+    if (isFirst) this.first.dataPath ??= dataPath && print(dataPath)
+    else this.others.add(catalog)
+    const alias = /^as$/i.test(tokens[at + 1]?.text ?? '')
+      ? (tokens[at + 2]?.text ?? '')
+      : `"${/([^/:."]*)[^/:]*$/.exec(location)?.[1]}"`
+    const name = identifierName(alias).toLowerCase()
+    this.metadata.set(
+      readOption('METADATA_CATALOG') ?? METADATA_PREFIX + name,
+      `"${METADATA_PREFIX}${ownDatabase(name)}".${isFirst ? '${schema}' : 'main'}`,
+    )
+    const kept = options
+      .filter(([key]) => key && !CATALOG_OPTIONS.test(key.text) && !/^type$/i.test(key.text))
+      .map(print)
+    // The secret has its own data path, which would contradict the one stored in the catalog.
+    if (isFirst && !dataPath && this.first.dataPath) kept.push(this.first.dataPath)
+    const target = isFirst
+      ? CASE_LAKE
+      : `'ducklake:\${dir:test}/lake_${[...this.others].indexOf(catalog) + 2}.db'`
+    return `${sql.slice(0, path.start)}${target} AS ${alias}${kept.length > 0 ? ` (${kept.join(', ')})` : ''}`
+  }
+
+  /** Maps `meta.ducklake_table` and `meta.main.ducklake_table`. */
+  private mapMetadata(sql: string, tokens: readonly Token[]): string {
+    const nameAt = (at: number): string => identifierName(tokens[at]?.text ?? '').toLowerCase()
+    const edits = tokens.flatMap(({ start }, at): TextEdit[] => {
+      const text = this.metadata.get(nameAt(at))
+      if (text === undefined || nameAt(at + 1) !== '.' || nameAt(at - 1) === '.') return []
+      const last = nameAt(at + 3) === '.' ? at + 2 : at
+      return nameAt(last + 2).startsWith('ducklake_')
+        ? [{ start, end: endOf(tokens[last]), text }]
+        : []
+    })
+    return withEdits(sql, edits)
+  }
+}
+
+/** The client is a process of goldeneye, so the guard lets it call any function. These reach beyond the case. */
+function findHazard(tokens: readonly Token[]): string | undefined {
+  for (const [at, { text }] of tokens.entries()) {
+    if (tokens[at + 1]?.text !== '(') continue
+    const name = identifierName(text).toLowerCase()
+    if (name.startsWith('postgres_')) return `calls ${name}(), which bypasses the statement guard`
+    if (name !== 'ducklake_add_data_files') continue
+    const [, , files = []] = splitAtCommas(tokens.slice(at + 2, closingBracket(tokens, at + 1)))
+    if (!files.every((one) => OWN_FILE.test(one.text) || /^[[\],]$/.test(one.text)))
+      return 'adds files from outside the test folder to a lake, which may delete them'
+  }
+  return undefined
+}
+
+function endOf(token: Token | undefined): number {
+  return token ? token.start + token.text.length : 0
+}
