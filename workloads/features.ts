@@ -50,21 +50,23 @@ attach-storm alias-collision attach attach-commit attach-file attach-file-again
   read-only-without-file reconnect reopen replace-file same-file-twice stranded
   transaction-across-databases two-readers two-spellings unqualified-name use use-home use-unknown
   wal-replay write-home write-read-only write-two-databases
-typed-mutations aborted-commit aborted-rollback add-column aggregate bad-parameter-in-transaction
-  check-in-the-middle column-changed commit compile-error-in-transaction copy-in-binary copy-in-csv
-  copy-in-error copy-in-many copy-in-text create-in-transaction default-value delete delete-subquery
-  delete-using drop-column duplicate-key-in-the-middle duplicate-rows foreign-key generated-column
-  insert insert-by-name insert-default insert-many insert-or-ignore insert-or-replace insert-select
-  key-conflict-at-commit key-update literal macro merge not-null-in-the-middle nul-byte null-order
-  on-conflict-nothing on-conflict-update own-read-on-follower parameter prepared read-elsewhere
-  rename-column returning rollback sequence table-replaced truncate type-array type-bigint
-  type-bignum type-bit type-blob type-boolean type-created type-date type-decimal type-double
-  type-enum type-float type-geometry type-hugeint type-integer type-interval type-json type-list
-  type-map type-nested-list type-smallint type-struct type-time type-time-ns type-timestamp
-  type-timestamp-ms type-timestamp-ns type-timestamp-s type-timestamptz type-timetz type-tinyint
-  type-ubigint type-uhugeint type-uinteger type-union type-usmallint type-utinyint type-uuid
-  type-varchar type-variant unique-index update update-conflict update-default update-from
-  update-subquery upsert-select view-changed write-many
+typed-mutations add-column add-primary-key aggregate alter-default alter-not-null alter-struct-field
+  alter-type bad-parameter-in-transaction check checkpoint comment commit
+  compile-error-in-transaction compound-key concurrent-writers copy-in copy-in-binary copy-in-csv
+  copy-in-many copy-in-text create-table create-table-as ddl-after-uncommitted-write
+  ddl-beside-snapshot default-value delete delete-using drop-column drop-index duplicate-rows echo
+  filter foreign-key generated-column group-by index index-lookup insert insert-by-name
+  insert-or-ignore insert-or-replace insert-select integrity-checks invalid-row key-update literal
+  macro merge merge-by-source merge-shorthand nested-begin nul-byte null-order on-conflict-nothing
+  on-conflict-update parameter parquet-round-trip read-elsewhere rename-column rename-table reopen
+  returning rollback runtime-error-in-transaction scratch-database sequence several-keys subquery
+  table-replaced truncate type-array type-bigint type-bignum type-bit type-blob type-boolean
+  type-created type-date type-decimal type-double type-enum type-float type-geometry type-hugeint
+  type-integer type-interval type-json type-list type-map type-nested-list type-smallint type-struct
+  type-time type-time-ns type-timestamp type-timestamp-ms type-timestamp-ns type-timestamp-s
+  type-timestamptz type-timetz type-tinyint type-ubigint type-uhugeint type-uinteger type-union
+  type-usmallint type-utinyint type-uuid type-varchar type-variant unique-index update update-from
+  update-tuple view-changed wal-replay write-beside-snapshot write-many
 deliveries aggregate all-binary another-node another-session-named batch-pipeline
   batch-pipeline-binary batch-pipeline-each batch-simple binary-parameters copy ddl-add-column
   ddl-create-again ddl-create-index ddl-drop-column delete described echo extended extended-binary
@@ -105,10 +107,9 @@ large-results cells-1-mib cells-64-kib copy extended extended-binary extended-pa
   extended-pages-binary pipeline pipeline-binary prepared prepared-binary prepared-pages
   prepared-pages-binary rows-100 rows-1000 rows-10000 rows-1024 rows-2048 rows-4096 rows-65536
   simple wide-row
-rare-statements copy-options database-copied default-values described-table enum-of-query
-  explained-changes foreign-key-actions index-forms insert-alias macro-forms merge-all-columns
-  merge-by-name merge-error named-constraints nested-columns prepare-in-sql prepare-other-types
-  schema-dropped sequence-options table-as update-tuple variables view-forms
+rare-statements copy-options database-copied described-table enum-of-query explained-changes
+  foreign-key-actions index-forms insert-alias macro-forms named-constraints prepare-in-sql
+  prepare-other-types schema-dropped sequence-options table-as update-tuple variables view-forms
 large-writes delete-across-groups literal-1-mib parameter-1-mib parameter-1-mib-binary
   update-1000-times update-1000-times-pipeline update-1000-times-syncs update-100000
 `

@@ -1,7 +1,12 @@
-import { identifierName, quoteIdentifier, type SyntaxNode } from '../../src/building-blocks.js'
+import {
+  identifierName,
+  quoteIdentifier,
+  type SyntaxNode,
+  significantTokens,
+} from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tableName, textIn } from './command.js'
 import { withRows } from './constraints.js'
-import { columnIn, typesOf } from './create.js'
+import { columnIn, constraintIn, requireKey, typesOf } from './create.js'
 import type { Moment } from './moment.js'
 import { defaultsOf } from './new-rows.js'
 import { ask, ROW, tableRelation } from './queries.js'
@@ -37,6 +42,16 @@ async function altered(
   switch (what.rule) {
     case 'AddColumn':
       return addColumn(command, { table, what }, moment)
+    case 'AddConstraint': {
+      const { primary } = constraintIn(command, partOf(what, 'TopLevelConstraint') ?? what)
+      if (!primary) throw new NotPredicted('it adds a constraint other than a primary key')
+      const columns = requireKey(table.columns, primary)
+      return withRows(
+        { ...table, columns, keys: [primary, ...table.keys], rows: new Map() },
+        table.rows,
+        moment,
+      )
+    }
     case 'DropColumn':
       return withoutColumn(table, placeOf(command, what, table))
     case 'RenameColumn': {
@@ -70,6 +85,7 @@ async function addColumn(
   const isConstrained =
     constraints.primary || constraints.unique || constraints.checks?.length || column?.generated
   if (!column || isConstrained) throw new NotPredicted('it adds a column with a constraint')
+  if (column.name.includes('.')) throw new NotPredicted('it adds a struct field')
   const isThere = table.columns.some(({ name }) => name.toLowerCase() === column.name.toLowerCase())
   if (isThere && partOf(what, 'IfNotExists')) return table
   const [type = ''] = await typesOf([column.type], moment.evaluate)
@@ -84,22 +100,31 @@ async function addColumn(
 function withoutColumn(table: Known, at: number): ModelTable {
   const name = table.columns[at]?.name.toLowerCase() ?? ''
   const used = [...table.keys.flat(), ...table.foreignKeys.flatMap(({ columns }) => columns)]
-  if (used.includes(name)) throw new NotPredicted('it drops a column with a constraint')
+  if (used.includes(name) || isInExpression(table, name))
+    throw new NotPredicted('it drops a column with a constraint')
   const rows = [...table.rows].map(([number, row]) => [number, row.toSpliced(at, 1)] as const)
   return { ...table, columns: table.columns.toSpliced(at, 1), rows: new Map(rows) }
 }
 
-/** The expressions of constraints name columns, so only a column without any can be renamed here. */
-function renamed(table: Known, at: number, name: string): ModelTable {
-  const old = table.columns[at]?.name ?? ''
-  const texts = [...table.checks, ...table.columns.map(({ generated }) => generated ?? '')].join(
-    ' ',
+function isInExpression({ checks, columns }: ModelTable, name: string): boolean {
+  const texts = [...checks, ...columns.map(({ generated }) => generated ?? '')]
+  return significantTokens(texts.join(' ')).some(
+    ({ text }) => identifierName(text).toLowerCase() === name,
   )
-  const isNamed = new RegExp(`\\b${old}\\b`, 'i').test(texts)
-  const used = [...table.keys.flat(), ...table.foreignKeys.flatMap(({ columns }) => columns)]
-  if (isNamed || used.includes(old.toLowerCase()))
+}
+
+function renamed(table: Known, at: number, name: string): ModelTable {
+  const old = table.columns[at]?.name.toLowerCase() ?? ''
+  const used = [
+    ...table.foreignKeys.map(({ columns }) => columns),
+    ...Object.values(table.indexKeys ?? {}),
+  ]
+  if (isInExpression(table, old) || used.flat().includes(old))
     throw new NotPredicted('it renames a column with a constraint')
-  return withColumn(table, at, { name })
+  const keys = table.keys.map((key) =>
+    key.includes(old) ? key.with(key.indexOf(old), name.toLowerCase()) : key,
+  )
+  return { ...withColumn(table, at, { name }), keys }
 }
 
 function withColumn<T extends ModelTable>(table: T, at: number, more: Partial<ModelColumn>): T {

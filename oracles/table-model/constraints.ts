@@ -93,17 +93,22 @@ const COMPARED =
 export function keyValue(table: ModelTable, key: readonly string[], row: Row): string | undefined {
   const cells: Cell[] = key.map((name) => {
     const at = columnAt(table, name)
-    if (!COMPARED.test(table.columns[at]?.type ?? ''))
+    const type = table.columns[at]?.type ?? ''
+    const isPlainFloat = /^(?:FLOAT|DOUBLE)$/.test(type) && row[at] !== '-0'
+    if (!isPlainFloat && !COMPARED.test(type))
       throw new NotPredicted('the type of a key has several texts for one value')
     return row[at] ?? null
   })
   return cells.includes(null) ? undefined : JSON.stringify(cells)
 }
 
-function checkParents(table: ModelTable, changed: RowsByNumber, { tables }: Moment): void {
+function checkParents(
+  table: ModelTable & { readonly rows: RowsByNumber },
+  changed: RowsByNumber,
+  { tables }: Moment,
+): void {
   for (const foreign of table.foreignKeys) {
-    const parent = foreign.parent === table.name ? undefined : knownTable(tables, foreign.parent)
-    if (!parent) throw new NotPredicted('a table refers to itself')
+    const parent = foreign.parent === table.name ? table : knownTable(tables, foreign.parent)
     const present = valuesOf(parent, foreign.parentColumns)
     for (const row of changed.values()) {
       const value = keyValue(table, foreign.columns, row)
@@ -121,7 +126,7 @@ export function checkChildren(
   for (const name of tables.keys()) {
     for (const foreign of tables.get(name)?.foreignKeys ?? []) {
       if (foreign.parent !== before.name) continue
-      const used = valuesOf(knownTable(tables, name), foreign.columns)
+      const used = valuesOf(name === after.name ? after : knownTable(tables, name), foreign.columns)
       const left = valuesOf(after, foreign.parentColumns)
       const gone = [...valuesOf(before, foreign.parentColumns)].filter((one) => !left.has(one))
       if (gone.some((one) => used.has(one))) throw new Refused('constraint')

@@ -67,7 +67,10 @@ async function withColumns(
   )
   return {
     ...bare(name, nextRow()),
-    columns: columns.map((column, at) => ({ ...column, type: types[at] ?? column.type })),
+    columns: requireKey(
+      columns.map((column, at) => ({ ...column, type: types[at] ?? column.type })),
+      drafts.flatMap(({ primary }) => primary ?? []),
+    ),
     keys: [
       ...drafts.flatMap(({ primary }) => (primary ? [primary] : [])),
       ...drafts.flatMap(({ unique }) => (unique ? [unique] : [])),
@@ -75,6 +78,16 @@ async function withColumns(
     checks: drafts.flatMap(({ checks }) => checks ?? []),
     foreignKeys: drafts.flatMap(({ foreignKeys }) => foreignKeys ?? []),
   }
+}
+
+/** Marks the columns of a primary key as NOT NULL. */
+export function requireKey(
+  columns: readonly ModelColumn[],
+  key: readonly string[],
+): readonly ModelColumn[] {
+  return columns.map((column) =>
+    key.includes(column.name.toLowerCase()) ? { ...column, isRequired: true } : column,
+  )
 }
 
 export async function typesOf(
@@ -114,14 +127,18 @@ export function columnIn(command: Command, element: SyntaxNode): Draft {
   if (collation && !BY_BYTES.test(textIn(command, collation)))
     throw new NotPredicted('a column has a collation')
   const fallback = constraints.find(({ rule }) => rule === 'DefaultValue')?.children[0]
+  // The grammar reads `DEFAULT 1 NOT NULL` as one expression, unlike DuckDB's parser.
+  const written = fallback && textIn(command, fallback)
+  const value = written?.replace(/(?<!\bIS)\s+NOT\s+NULL$/i, '')
   const formula = generated && partOf(generated, 'Expression')
   return {
     column: {
       name,
       type: textIn(command, type),
-      fallback: fallback && textIn(command, fallback),
+      fallback: value,
       generated: formula && textIn(command, formula),
       isRequired:
+        value !== written ||
         has('PrimaryKeyConstraint') ||
         constraints.some((one) => one.rule === 'NotNullConstraint' && !isNull(one)),
     },
@@ -138,7 +155,7 @@ function checkIn(command: Command, { rule, children }: SyntaxNode): readonly str
   return rule === 'CheckConstraint' && children[0] ? [textIn(command, children[0])] : []
 }
 
-function constraintIn(command: Command, element: SyntaxNode): Draft {
+export function constraintIn(command: Command, element: SyntaxNode): Draft {
   const constraint = partOf(element, 'TopLevelConstraintList')?.children[0]
   const columns = listIn(partOf(constraint, 'ColumnIdList'))?.children.map((one) =>
     textIn(command, one).toLowerCase(),

@@ -54,11 +54,11 @@ function nameIn(command: Command, node: SyntaxNode): string {
 async function create(command: Command, what: SyntaxNode, moment: Moment): Promise<Redefined> {
   if (partOf(command.node, 'Temporary')) throw new NotPredicted('it creates a temporary table')
   const name = nameIn(command, what)
-  if (partOf(what, 'IfNotExists') && moment.tables.has(name)) return []
+  if (partOf(what, 'IfNotExists') && (moment.tables.has(name) || moment.hasUnknownTables)) return []
   return [[name, await createTable(command, what, moment)]]
 }
 
-function drop(command: Command, { sequences }: Moment): Redefined {
+function drop(command: Command, { sequences, tables }: Moment): Redefined {
   const entry = partOf(command.node, 'DropEntries')?.children[0]
   const names = (listIn(entry)?.children ?? []).map((one) =>
     identifierName(textIn(command, one)).toLowerCase(),
@@ -70,7 +70,11 @@ function drop(command: Command, { sequences }: Moment): Redefined {
       for (const name of names) sequences.delete(name)
       return []
     case 'DropIndex':
-      throw new NotPredicted('it drops an index')
+      return [...tables].flatMap(([name, table]) => {
+        const dropped = names.map((index) => table.indexKeys?.[index.split('.').at(-1) ?? ''])
+        const keys = table.keys.filter((key) => !dropped.includes(key))
+        return keys.length < table.keys.length ? [[name, { ...table, keys }] as const] : []
+      })
     default:
       return []
   }
@@ -94,11 +98,18 @@ function createSequence(command: Command, what: SyntaxNode, { sequences }: Momen
 /** A UNIQUE index is a key like any other, until it is dropped. */
 async function createIndex(command: Command, what: SyntaxNode, moment: Moment): Promise<Redefined> {
   const name = tableName(command, partOf(what, 'BaseTableName'))
-  if (!partOf(what, 'Unique')) return []
+  if (command.tree.tokens[what.start]?.text.toUpperCase() !== 'UNIQUE') return []
   const table = knownTable(moment.tables, name)
-  const key = nodesOf(what, 'IndexElement').map((one) => textIn(command, one).toLowerCase())
+  const elements =
+    listIn(partOf(what, 'InsertColumnList'))?.children ?? nodesOf(what, 'IndexElement')
+  const key = elements.map((one) => textIn(command, one).toLowerCase())
   const isPlain = key.every((one) => table.columns.some((column) => column.name === one))
   if (!isPlain || partOf(what, 'WhereClause')) throw new NotPredicted('an index has an expression')
-  const keyed = { ...table, keys: [...table.keys, key], rows: new Map() }
+  const index = partOf(what, 'IndexName')
+  const indexKeys = {
+    ...table.indexKeys,
+    [index ? identifierName(textIn(command, index)).toLowerCase() : '']: key,
+  }
+  const keyed = { ...table, indexKeys, keys: [...table.keys, key], rows: new Map() }
   return [[name, await withRows(keyed, table.rows, moment)]]
 }

@@ -17,6 +17,7 @@ import {
   volatileCall,
 } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tablesIn } from './command.js'
+import { DefaultSchemas } from './default-schemas.js'
 import { define } from './definitions.js'
 import type { Moment, Sequences } from './moment.js'
 import { Refused } from './queries.js'
@@ -59,13 +60,18 @@ const HARMLESS = new Set([
 const SETTINGS = new Set(['SetStatement', 'ResetStatement', 'UseStatement', 'PragmaStatement'])
 const DEFINITIONS = new Set(['CreateStatement', 'AlterStatement', 'DropStatement'])
 const CHANGES_ROWS = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE|COPY)\b/
+const NOT_RUN = 'the endpoint refuses it before it runs it'
+const FOREIGN_KEY_LIMITS =
+  'DuckDB rejects some valid changes of a table that a foreign key references'
 const IN_OTHER_ORDER = 'another transaction has changed the table as well'
 
 class Follower {
   readonly tables = new SessionTables()
   private readonly sequences: Sequences = new Map()
   private readonly types = new Map<string, string>()
+  private readonly schemas = new DefaultSchemas()
   private lastRow = 0
+  private hasUnknownTables = false
   private hasOtherSettings = false
 
   constructor(
@@ -91,11 +97,14 @@ class Follower {
       this.tables.lose(session, status)
       return undefined
     }
-    if (this.hasOtherSettings) {
+    const sql = this.schemas.localize(session, statement.sql, this.grammar)
+    if (sql === undefined) this.hasOtherSettings = true
+    if (sql === undefined || this.hasOtherSettings) {
       const isWrite = CHANGES_ROWS.test(statementKind(statement.sql))
       return isWrite ? { because: 'a session has changed its settings', isWrite } : undefined
     }
-    const said = await this.say(statement, { session, outcome })
+    if (isSuccess(outcome) && this.schemas.use(session, sql, this.lastRow > 0)) return undefined
+    const said = await this.say({ ...statement, sql }, { session, outcome })
     if (outcome.kind === 'error' && this.tables.isOpen(session)) {
       if (status === 'E') this.tables.abort(session)
       else if (status !== 'T') this.tables.lose(session, status)
@@ -158,8 +167,10 @@ class Follower {
     apply: (moment: Moment) => Promise<Written>,
     { session, outcome }: Answer,
   ): Promise<Said> {
-    if (this.tables.isAborted(session)) return { outcome: failure('transaction') }
+    if (this.tables.isAborted(session))
+      return isRefusedBefore(outcome) ? { because: NOT_RUN } : { outcome: failure('transaction') }
     const isContended = this.tables.isContended(session, name)
+    const isLimited = this.tables.isReferenced(name)
     const before = new Map(this.sequences)
     let said: Said
     try {
@@ -175,7 +186,15 @@ class Follower {
     if (isSuccess(outcome)) return said
     for (const [key, { next, by }] of this.sequences)
       if (next !== before.get(key)?.next) this.sequences.set(key, { next: undefined, by })
-    if (isRefusedBefore(outcome)) return { because: 'the endpoint refuses it before it runs it' }
+    if (isRefusedBefore(outcome)) return { because: NOT_RUN }
+    if (
+      outcome.kind === 'error' &&
+      outcome.errorClass === 'constraint' &&
+      isLimited &&
+      'outcome' in said &&
+      said.outcome.kind !== 'error'
+    )
+      return { because: FOREIGN_KEY_LIMITS }
     return isContended ? { because: IN_OTHER_ORDER } : said
   }
 
@@ -186,6 +205,7 @@ class Follower {
       for (const [name, table] of redefined) this.tables.put(session, name, table)
     } catch (error) {
       saidBy(error)
+      this.hasUnknownTables = true
       for (const name of tablesIn(command, command.node)) this.tables.put(session, name, undefined)
     }
   }
@@ -226,6 +246,7 @@ class Follower {
   private momentOf(session: string): Moment {
     return {
       tables: this.tables.seenBy(session),
+      hasUnknownTables: this.hasUnknownTables,
       sequences: this.sequences,
       evaluate: this.evaluate,
       nextRow: () => {

@@ -16,7 +16,7 @@ type Known = ModelTable & { readonly rows: RowsByNumber }
 
 type OnConflict =
   | { readonly kind: 'fail' }
-  | { readonly kind: 'nothing' }
+  | { readonly kind: 'nothing'; readonly key?: readonly string[] }
   | {
       readonly kind: 'update'
       readonly key: readonly string[]
@@ -77,7 +77,7 @@ function sorted(
   conflict: Exclude<OnConflict, { kind: 'fail' }>,
   { nextRow }: Moment,
 ): { readonly added: Map<number, Row>; readonly met: Met } {
-  const keys = conflict.kind === 'update' ? [conflict.key] : table.keys
+  const keys = conflict.key ? [conflict.key] : table.keys
   const present = keys.map(
     (key) =>
       new Map([...table.rows].map(([number, row]) => [keyValue(table, key, row), number] as const)),
@@ -120,14 +120,14 @@ function conflictOf(command: Command, table: ModelTable): OnConflict {
   if (!clause) return { kind: 'fail' }
   const target = partOf(clause, 'OnConflictTarget')
   const columns = listIn(target)?.children.map((one) => textIn(command, one).toLowerCase())
-  const chosen = columns ? table.keys.find((one) => one.join() === columns.join()) : key
+  const chosen = columns
+    ? table.keys.find((one) => one.toSorted().join() === columns.toSorted().join())
+    : key
   const update = nodeOf(clause, 'OnConflictUpdate')
-  if (!update) {
-    if (columns && others.length > 0) throw new NotPredicted('it names one of several keys')
-    return { kind: 'nothing' }
-  }
+  if (!update && !columns) return { kind: 'nothing' }
   if (!chosen || (!columns && others.length > 0))
     throw new NotPredicted('it does not say which key it means')
+  if (!update) return { kind: 'nothing', key: chosen }
   return { kind: 'update', key: chosen, set: assignmentsIn(command, update) }
 }
 

@@ -1,4 +1,4 @@
-import { nodeOf, quoteIdentifier, type Row } from '../../src/building-blocks.js'
+import { identifierName, nodeOf, quoteIdentifier, type Row } from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tableName, tablesIn, textIn } from './command.js'
 import { checkChildren, withRows } from './constraints.js'
 import { type Branch, branchesOf } from './merge-branches.js'
@@ -10,7 +10,7 @@ import { columnAt, knownTable, type ModelTable } from './tables.js'
 import { aliasIn } from './update.js'
 
 const TARGET = 'goldeneye target'
-const SOURCE = 'goldeneye source'
+
 const BRANCH = quoteIdentifier('goldeneye branch')
 
 /** MERGE INTO: for each pair of rows, the first branch whose condition holds. */
@@ -27,21 +27,25 @@ export async function merge(command: Command, moment: Moment): Promise<Change> {
 }
 
 interface Source {
-  readonly name: string
+  /** A table or subquery with its alias, as the statement writes it. */
+  readonly text: string
   readonly alias: string
 }
 
-/** Only a table as the source has numbered rows, which tell whether there is one. */
 function sourceOf(command: Command): Source {
   const clause = partOf(command.node, 'MergeIntoUsingClause')
-  const table = clause && nodeOf(clause, 'BaseTableRef')
+  const table =
+    clause && nodeOf(clause, 'BaseTableRef', 'TableSubquery', 'ValuesRef', 'ParensTableRef')
   if (!table || table.end !== clause?.end || table.start !== clause.start + 1)
-    throw new NotPredicted('the source of a MERGE is no table')
-  const name = tableName(command, partOf(table, 'BaseTableName'))
+    throw new NotPredicted('the source of a MERGE is neither a table nor a subquery')
   const alias = partOf(table, 'TableAlias')
-  const called = alias && textIn(command, alias).replace(/^as\s+/i, '')
-  if (called && !/^\w+$/.test(called)) throw new NotPredicted('the source has other column names')
-  return { name, alias: called ?? name }
+  const name =
+    alias &&
+    command.tree.tokens.slice(alias.start, alias.end).find(({ text }) => !/^as$/i.test(text))
+  return {
+    text: textIn(command, table),
+    alias: name ? identifierName(name.text) : tableName(command, partOf(table, 'BaseTableName')),
+  }
 }
 
 interface Merging {
@@ -57,14 +61,11 @@ function queryOf(
   { table, alias, source, branches }: Merging,
   { tables }: Moment,
 ): string {
-  const on = nodeOf(command.node, 'OnClause')?.children[0]
+  const on = partOf(partOf(command.node, 'JoinQualifier'), 'OnClause')?.children[0]
   if (!on) throw new NotPredicted('MERGE joins with USING')
   const needed = neededIn(command, command.node)
-  const relations = [
-    tableRelation(table, needed, { name: TARGET, isNumbered: true }),
-    tableRelation(knownTable(tables, source.name), needed, { name: SOURCE, isNumbered: true }),
-  ]
-  const before = withTables(tables, tablesIn(command, command.node).slice(2), needed, relations)
+  const relations = [tableRelation(table, needed, { name: TARGET, isNumbered: true })]
+  const before = withTables(tables, tablesIn(command, command.node).slice(1), needed, relations)
   const cases = branches.map(({ when }, at) => `WHEN ${when} THEN ${at}`).join(' ')
   const values = branches.flatMap(({ set }, branch) =>
     set.map(({ column, text }) => {
@@ -76,7 +77,7 @@ function queryOf(
   )
   const [left, right] = [alias, source.alias].map(quoteIdentifier)
   const all = [`${left}.${ROW}`, `CASE ${cases} END AS ${BRANCH}`, ...values].join(', ')
-  const from = `${quoteIdentifier(TARGET)} AS ${left} FULL JOIN ${quoteIdentifier(SOURCE)} AS ${right}`
+  const from = `${quoteIdentifier(TARGET)} AS ${left} FULL JOIN (SELECT 0 AS ${ROW}, * FROM ${source.text}) AS ${right}`
   return `${before}SELECT ${all} FROM ${from} ON ${textIn(command, on)}`
 }
 

@@ -3,6 +3,8 @@ import type { ModelTable, RowsByNumber, Tables } from './tables.js'
 
 export interface Moment {
   readonly tables: Tables
+  /** Tables may exist that the model has lost track of. */
+  readonly hasUnknownTables: boolean
   readonly sequences: Sequences
   readonly evaluate: Evaluate
   readonly nextRow: () => number

@@ -18,6 +18,9 @@ export class SessionTables {
   private committed: Tables = new Map()
   private readonly open = new Map<string, Transaction>()
 
+  /** Includes the parents of tables that the model no longer follows. */
+  private readonly parents = new Set<string>()
+
   begin(session: string): void {
     this.open.set(session, {
       snapshot: undefined,
@@ -59,10 +62,15 @@ export class SessionTables {
   put(session: string, name: string, table: ModelTable | undefined): void {
     const tables = new Map(this.seenBy(session))
     if (table) tables.set(table.name, table)
+    for (const { parent } of table?.foreignKeys ?? []) this.parents.add(parent)
     if (table?.name !== name) tables.delete(name)
     const transaction = this.open.get(session)
     if (transaction) transaction.seen = tables
     else this.committed = tables
+  }
+
+  isReferenced(name: string): boolean {
+    return this.parents.has(name)
   }
 
   /** Whether other transactions may make a change to this table fail, or have it fail where it should not. */

@@ -5,7 +5,7 @@ import {
   type Row,
   type SyntaxNode,
 } from '../../src/building-blocks.js'
-import { type Command, NotPredicted, tablesIn, textIn } from './command.js'
+import { type Command, NotPredicted, partOf, tablesIn, textIn } from './command.js'
 import type { Moment } from './moment.js'
 import { neededIn } from './needed.js'
 import { defaultsOf } from './new-rows.js'
@@ -22,14 +22,28 @@ export interface Assignment {
 
 export function assignmentsIn(command: Command, node: SyntaxNode): readonly Assignment[] {
   const list = listIn(nodeOf(node, 'UpdateSetElementList'))
-  if (!list) throw new NotPredicted('it sets several columns at once')
+  if (!list) return readTuple(command, nodeOf(node, 'UpdateSetTuple'))
   return list.children.map((item) => {
     const [target, value] = item.children[0]?.children ?? []
     if (!target || !value || target.end - target.start !== 1)
       throw new NotPredicted('it sets a part of a value')
-    const text = textIn(command, value)
-    return { column: textIn(command, target), text: /^default$/i.test(text) ? undefined : text }
+    return toAssignment(command, target, value)
   })
+}
+
+/** Reads `SET (a, b) = (1, 2)`. */
+function readTuple(command: Command, tuple: SyntaxNode | undefined): readonly Assignment[] {
+  const targets = listIn(tuple)?.children ?? []
+  const right = partOf(tuple, 'Expression')
+  const row = right && nodeOf(right, 'ParenthesisExpression')
+  const values = row?.start === right?.start ? listIn(row)?.children : undefined
+  if (values?.length !== targets.length) throw new NotPredicted('it sets several columns at once')
+  return targets.map((target, at) => toAssignment(command, target, values[at] as SyntaxNode))
+}
+
+function toAssignment(command: Command, target: SyntaxNode, value: SyntaxNode): Assignment {
+  const text = textIn(command, value)
+  return { column: textIn(command, target), text: /^default$/i.test(text) ? undefined : text }
 }
 
 export interface Finding {

@@ -5,10 +5,12 @@ import {
   type Evidence,
   type History,
   type Ignored,
+  type Outcome,
   type Prediction,
   type Profile,
   type Step,
   type StepRecord,
+  statementsOf,
   type Verdict,
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
@@ -24,6 +26,8 @@ export const tableModel = defineOracle({
   standsForReference: true,
   mayMissCanary: true,
   predict: async (plan, history, evaluate) => {
+    // Lake tables have their own model.
+    if (history.target.profile === 'ducklake') return []
     const grammar = await duckdbGrammar()
     return grammar ? follow(plan, history, { grammar, evaluate }) : []
   },
@@ -40,13 +44,17 @@ function judge(evidence: Evidence, profile: Profile): Verdict {
   const { subject, plan } = evidence
   const records: StepRecord[] = [...subject.records]
   const steps = [...plan.steps]
+  const isRespelled = statementsOf(plan).some(({ spelling }) => spelling !== undefined)
   const unchecked: Ignored[] = []
   for (const prediction of predictionsOf(subject)) {
     const { stepIndex } = prediction
     const record = records[stepIndex]
     if (!record) continue
     if (prediction.kind === 'predicted') {
-      records[stepIndex] = { ...record, outcomes: prediction.outcomes }
+      const outcomes = prediction.outcomes.map((one, at) =>
+        isRespelled ? adoptNameCase(one, record.outcomes[at]) : one,
+      )
+      records[stepIndex] = { ...record, outcomes }
       steps[stepIndex] = comparedAs(plan.steps[stepIndex] as Step, prediction.compare)
     } else if (prediction.isWrite)
       unchecked.push({ what: 'a change of rows', because: prediction.because })
@@ -59,6 +67,16 @@ function judge(evidence: Evidence, profile: Profile): Verdict {
     return { kind: 'inconclusive', because, ignored: unchecked }
   }
   return { ...ofModel(verdict), ignored: unchecked }
+}
+
+/** The model reads the SQL before its spelling is varied, so it cannot know the case of a column name. */
+function adoptNameCase(predicted: Outcome, actual: Outcome | undefined): Outcome {
+  if (predicted.kind !== 'rows' || actual?.kind !== 'rows') return predicted
+  const columns = predicted.columns.map((column, at) => {
+    const name = actual.columns[at]?.name
+    return name?.toLowerCase() === column.name.toLowerCase() ? { ...column, name } : column
+  })
+  return { ...predicted, columns }
 }
 
 /** The same verdict in words about the model, which has taken the place of the reference. */

@@ -30,6 +30,8 @@ export interface ModelTable {
   readonly columns: readonly ModelColumn[]
   /** The columns of each PRIMARY KEY and UNIQUE constraint; the primary key is first. */
   readonly keys: readonly (readonly string[])[]
+  /** The entries of `keys` that come from unique indexes, by index name. */
+  readonly indexKeys?: Readonly<Record<string, readonly string[]>>
   readonly checks: readonly string[]
   readonly foreignKeys: readonly ForeignKey[]
   /** Undefined while the model does not know them. */

@@ -6,6 +6,8 @@ import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js
 import { constants } from '../../oracles/constants/constants.js'
 import { differential } from '../../oracles/differential/differential.js'
 import { failover as failoverOracle } from '../../oracles/failover/failover.js'
+import { constraints } from '../../oracles/integrity/constraints.js'
+import { indexReads } from '../../oracles/integrity/index-reads.js'
 import { internalErrors } from '../../oracles/internal-errors/internal-errors.js'
 import { isolation } from '../../oracles/isolation/isolation.js'
 import { lakeModel } from '../../oracles/lake-model/lake-model.js'
@@ -84,6 +86,8 @@ export const ORACLES: readonly Oracle[] = [
   lakeModel,
   reopening,
   catalogInvariants,
+  constraints,
+  indexReads,
   partitioning,
   constants,
   settings,

@@ -64,6 +64,8 @@ const STORED = {
   'distinct-partition': 'the different rows of a query are not those of its parts',
   'aggregate-partition': 'an aggregate of all rows is not that of its parts',
   'constant-folding': 'a query has other rows when its constants are columns',
+  'constraint-violated': ({ variant }) => `committed rows violate a ${variant} constraint`,
+  'index-differs-from-scan': 'an index lookup and a scan find different rows',
   'setting-changes-result': ({ variant, detail }) =>
     `a query has ${detail === 'value' ? 'other values' : `another ${detail}`} under other settings (${variant})`,
   'setting-causes-error': ({ variant }) =>

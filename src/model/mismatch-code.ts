@@ -65,6 +65,8 @@ export const MISMATCH_CODES = [
   'distinct-partition',
   'aggregate-partition',
   'constant-folding',
+  'constraint-violated',
+  'index-differs-from-scan',
   'setting-changes-result',
   'setting-causes-error',
   // Concurrent writes.

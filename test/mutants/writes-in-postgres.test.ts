@@ -10,8 +10,8 @@ import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.
 import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 
 const SEED = 1n
-/** The first case shows most of these. */
-const CASES = 5
+/** Most cases enable only a few kinds of statement. */
+const CASES = 40
 
 const SHOWN = [
   'insert-loses-last-row',

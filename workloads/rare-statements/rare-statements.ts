@@ -25,14 +25,6 @@ const CHANGES = {
       `SELECT k, v, q FROM t${n} ORDER BY ALL`,
     ],
   },
-  'default-values': {
-    lines: (n) => [
-      `CREATE TABLE t${n} (a INTEGER DEFAULT 4, b VARCHAR)`,
-      `INSERT INTO t${n} DEFAULT VALUES`,
-      `INSERT INTO t${n} (b) VALUES ('x')`,
-      `SELECT a, b FROM t${n} ORDER BY ALL`,
-    ],
-  },
   'update-tuple': {
     lines: (n) => [
       `CREATE TABLE t${n} AS SELECT i AS k, i * 2 AS a, i * 3 AS b FROM range(4) AS r(i)`,
@@ -40,33 +32,6 @@ const CHANGES = {
       `UPDATE t${n} AS u SET (a, b) = ROW(u.k, 0) WHERE u.k = 1`,
       `DELETE FROM t${n} AS d USING range(3) AS r(i), range(1) AS s(j) WHERE d.k = r.i AND d.k = s.j`,
       `SELECT k, a, b FROM t${n} ORDER BY ALL`,
-    ],
-  },
-  'merge-by-name': {
-    lines: (n) => [
-      ...sourceAndTarget(n),
-      `MERGE INTO t${n} USING s${n} ON t${n}.k = s${n}.k WHEN MATCHED THEN UPDATE BY NAME WHEN NOT MATCHED BY TARGET THEN INSERT BY NAME`,
-      `SELECT k, v FROM t${n} ORDER BY ALL`,
-    ],
-  },
-  'merge-all-columns': {
-    lines: (n) => [
-      ...sourceAndTarget(n),
-      `MERGE INTO t${n} USING s${n} USING (k) WHEN MATCHED THEN UPDATE SET * WHEN NOT MATCHED THEN INSERT *`,
-      `SELECT k, v FROM t${n} ORDER BY ALL`,
-    ],
-  },
-  'merge-error': {
-    lines: (n) => [
-      ...sourceAndTarget(n),
-      `MERGE INTO t${n} USING s${n} USING (k) WHEN MATCHED AND t${n}.v = 'nobody' THEN ERROR WHEN NOT MATCHED THEN INSERT BY POSITION`,
-      statement(
-        `MERGE INTO t${n} USING s${n} USING (k) WHEN MATCHED THEN ERROR WHEN NOT MATCHED THEN INSERT DEFAULT VALUES`,
-        { expect: 'constraint' },
-      ),
-      `DELETE FROM t${n}`,
-      `MERGE INTO t${n} USING s${n} USING (k) WHEN NOT MATCHED THEN INSERT DEFAULT VALUES`,
-      `SELECT k, v FROM t${n} ORDER BY ALL`,
     ],
   },
   'copy-options': {
@@ -81,15 +46,6 @@ const CHANGES = {
     ],
   },
 } satisfies Readonly<Record<string, Situation>>
-
-function sourceAndTarget(n: number): readonly string[] {
-  return [
-    `CREATE TABLE t${n} (k INTEGER DEFAULT -1, v VARCHAR)`,
-    `CREATE TABLE s${n} (k INTEGER, v VARCHAR)`,
-    `INSERT INTO t${n} VALUES (1, 'old'), (2, 'old')`,
-    `INSERT INTO s${n} VALUES (2, 'new'), (3, 'new')`,
-  ]
-}
 
 const DEFINITIONS = {
   'named-constraints': {
@@ -164,18 +120,6 @@ const DEFINITIONS = {
       `COMMENT ON VIEW v${n} IS 'counts'`,
       `SELECT i FROM v${n} ORDER BY ALL`,
       `DROP VIEW v${n} CASCADE`,
-    ],
-  },
-  'nested-columns': {
-    lines: (n) => [
-      `CREATE TABLE t${n} AS SELECT 1 AS k, {'a': 1} AS s, 'x' AS v`,
-      `ALTER TABLE t${n} ADD PRIMARY KEY (k)`,
-      `ALTER TABLE t${n} ADD COLUMN s.b INTEGER`,
-      `ALTER TABLE t${n} RENAME s.b TO c`,
-      `ALTER TABLE t${n} DROP COLUMN s.a`,
-      `ALTER TABLE t${n} ALTER COLUMN v SET DATA TYPE VARCHAR`,
-      `ALTER TABLE t${n} DROP COLUMN v CASCADE`,
-      `SELECT k, s FROM t${n} ORDER BY ALL`,
     ],
   },
   'macro-forms': {

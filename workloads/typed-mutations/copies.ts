@@ -1,96 +1,53 @@
 import {
-  anySession,
   type CopyFormat,
   copyRows,
-  type Dice,
-  type ErrorClass,
-  freshNumber,
   hasCopyForm,
   reach,
+  send,
   statement,
-  type TrackedTable,
-  transactionOf,
+  type TypedText,
 } from '../../src/building-blocks.js'
-import { ORDERED } from '../plan-state.js'
-import { type DrawnRow, drawRow, rowWithKey } from './tables.js'
-import { change, type MutationPlanState, PINNED_KEY, say } from './world.js'
-import { remember, type WriteTarget } from './writes.js'
+import { drawRows } from './inserts.js'
+import { drawNewRow } from './values.js'
+import { type Action, type Column, isInKey, listNames, listStored, type Turn } from './world.js'
 
-const ROWS_MAX = 5
-/** Enough for several messages with data, which end in the middle of a row or of a letter. */
+export const COPY_IN: Action = { name: 'copy-in', kind: 'insert', weight: 6, run: copyIn }
+
+/** Enough for several data messages, which end in the middle of a row or of a character. */
 const MANY_ROWS = 40
-const LETTERS = ['äöü', '日本語', '𝄞🦆', 'é€']
+const TEXTS = ['', 'äöü', '日本語', '𝄞🦆', 'é€']
 
-/** The formats that the endpoint takes; none where it does not know COPY FROM STDIN. */
-function formatsOf({ context }: MutationPlanState): readonly CopyFormat[] {
-  return [
-    ...(context.supports('copy-from-stdin') ? (['text', 'csv'] as const) : []),
-    ...(context.supports('copy-from-stdin-binary') ? (['binary'] as const) : []),
+function copyIn(turn: Turn): void {
+  const { world, session, table, dice } = turn
+  const formats: readonly CopyFormat[] = [
+    ...(world.context.supports('copy-from-stdin') ? (['text', 'csv'] as const) : []),
+    ...(world.context.supports('copy-from-stdin-binary') ? (['binary'] as const) : []),
   ]
-}
-
-export function copyIntoTable(
-  world: MutationPlanState,
-  { session, table, dice }: WriteTarget,
-): void {
-  const rows = Array.from({ length: dice.below(ROWS_MAX) }, () => drawRow(world, table, dice))
-  if (sendCopy(world, { session, table, rows, dice })) remember(world, table, rows)
-}
-
-/** COPY of several rows, one of which has a key that is there already. None of them may stay. */
-export function copyFlawed(world: MutationPlanState, { session, table, dice }: WriteTarget): void {
-  const rows = [
-    drawRow(world, table, dice),
-    rowWithKey(world, table, { key: PINNED_KEY, dice }),
-    drawRow(world, table, dice),
-  ]
-  const state = transactionOf(world.script, session)
-  const isSure = state === 'idle' || state === 'open'
-  const expect = isSure ? 'constraint' : undefined
-  if (!sendCopy(world, { session, table, rows, dice, expect })) return
-  reach(world, 'copy-in-error')
-  if (state === 'open') world.script.transactions.set(session, 'aborted')
-}
-
-interface Copying {
-  readonly session: string
-  readonly table: TrackedTable
-  readonly rows: readonly DrawnRow[]
-  readonly dice: Dice
-  readonly expect?: ErrorClass
-}
-
-/** Returns false where the endpoint has no such COPY. Columns whose values it may write in another way stay NULL. */
-function sendCopy(world: MutationPlanState, { table, dice, ...copying }: Copying): boolean {
-  const formats = formatsOf(world)
-  if (formats.length === 0) return false
+  if (formats.length === 0) return
   const format = dice.pick(formats)
-  const sent = table.columns.map(({ type }) => hasCopyForm(type, format))
-  const columns = table.columns.filter((_, at) => sent[at]).map(({ name }) => name)
-  const values = copying.rows.map((row) => row.values.filter((_, at) => sent[at]))
-  const delivery = dice.pick(['simple', 'extended'] as const)
-  const sql = `COPY ${table.name} (${columns.join(', ')}) FROM STDIN (FORMAT ${format})`
-  const { expect } = copying
-  const copy = statement(sql, { delivery, expect, copyData: copyRows(format, values) })
-  change(world, { session: copying.session, table }, copy)
+  // Binary data has no defined meaning for another type, and ALTER TYPE may have failed.
+  const columns = listStored(table).filter(
+    ({ type, name }) => hasCopyForm(type, format) && !world.retyped.has(name),
+  )
+  if (columns.length === 0) return
+  const hasText = columns.some((column) => isFreeText(turn, column))
+  const rows = hasText && dice.chance(1, 2) ? drawManyRows(turn, columns) : drawRows(turn, columns)
+  const sql = `COPY ${table.name} (${listNames(columns).join(', ')}) FROM STDIN (FORMAT ${format})`
+  const copyData = copyRows(format, dice.chance(1, 12) ? [] : rows)
+  send(world.script, session, statement(sql, { copyData }))
   reach(world, `copy-in-${format}`)
-  return true
 }
 
-export function copyManyRows(world: MutationPlanState, dice: Dice): void {
-  const formats = formatsOf(world)
-  const session = anySession(world, dice)
-  if (formats.length === 0 || transactionOf(world.script, session) !== 'idle') return
-  const table = `m${freshNumber(world)}`
-  const format = dice.pick(formats)
-  const rows = Array.from({ length: MANY_ROWS }, (_, at) => [
-    { type: 'INTEGER', text: String(at) },
-    { type: 'VARCHAR', text: dice.pick([null, '', ...LETTERS, ...LETTERS]) },
-    { type: 'BIGINT', text: dice.pick([null, String(at)]) },
-  ])
-  say(world, session, `CREATE TABLE ${table} (k INTEGER, v VARCHAR, b BIGINT)`)
-  const sql = `COPY ${table} FROM STDIN (FORMAT ${format})`
-  say(world, session, statement(sql, { copyData: copyRows(format, rows), expect: 'ok' }))
-  say(world, session, statement(`SELECT k, v, b FROM ${table} ORDER BY k`, { compare: ORDERED }))
-  reach(world, `copy-in-${format}`, 'copy-in-many')
+function isFreeText({ table }: Turn, column: Column): boolean {
+  return column.type === 'VARCHAR' && !column.usedBy && !isInKey(table, column)
+}
+
+function drawManyRows(turn: Turn, columns: readonly Column[]): readonly TypedText[][] {
+  reach(turn.world, 'copy-in-many')
+  const isText = columns.map((column) => isFreeText(turn, column))
+  return Array.from({ length: MANY_ROWS }, () =>
+    drawNewRow(turn, columns).map((cell, index) =>
+      isText[index] && cell.text !== null ? { ...cell, text: turn.dice.pick(TEXTS) } : cell,
+    ),
+  )
 }

@@ -1,6 +1,7 @@
 import {
   COLUMN_TYPES,
   columnType,
+  filterSharedTypes,
   type ScalarType,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
@@ -33,9 +34,12 @@ export interface Language extends Dialect {
   readonly hasKeys: boolean
 }
 
-export function languageFor({ supports }: WorkloadContext): Language {
+export function languageFor(context: WorkloadContext): Language {
+  const { supports } = context
+  const dialect = supports('duckdb-types') ? DUCKDB : SHARED
   return {
-    ...(supports('duckdb-types') ? DUCKDB : SHARED),
+    ...dialect,
+    types: filterSharedTypes(dialect.types, context),
     hasReturning: supports('returning'),
     hasKeys: supports('on-conflict'),
   }

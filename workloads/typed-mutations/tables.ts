@@ -1,170 +1,213 @@
+import { type ColumnDefinitionBuilder, type CreateTableBuilder, type Expression, sql } from 'kysely'
+import { builder, columnType, freshNumber, reach } from '../../src/building-blocks.js'
+import { drawFilter, eb, isComparable, listAlike, selectFrom } from './expressions.js'
+import { canIndex, createIndex } from './indexes.js'
+import { fillTable } from './inserts.js'
+import type { Blueprint, ColumnBlueprint } from './swarm.js'
+import { CHECK_LIMIT, drawNonNull, isInteger, pickAny } from './values.js'
 import {
-  columnType,
-  type Dice,
-  drawValue,
-  freshNumber,
-  keyOf,
-  reach,
-  type StatementWriter,
-  statement,
-  type TrackedColumn,
-  type TrackedTable,
-  type TypedText,
-  withTable,
-} from '../../src/building-blocks.js'
-import type { Language } from './language.js'
-import { type MutationPlanState, say } from './world.js'
+  type Action,
+  type Actor,
+  type Column,
+  isParent,
+  listTables,
+  sendDdl,
+  setTable,
+  type Table,
+  type Turn,
+} from './world.js'
 
-const KEY_TYPES = ['INTEGER', 'INTEGER', 'BIGINT', 'VARCHAR', 'UUID', 'DATE', 'DECIMAL(18,2)']
-const PLAIN_MIN = 4
-const PLAIN_MAX = 8
+export const TABLE_ACTIONS: readonly Action[] = [
+  { name: 'create-table', kind: 'ddl', weight: 1, run: addTable },
+  { name: 'create-table-as', kind: 'ddl', weight: 1, run: copyTable },
+  { name: 'table-replaced', kind: 'ddl', weight: 1, run: replaceTable },
+]
 
-export function drawTable(
-  world: MutationPlanState,
-  name: string,
-  choice: TableChoice,
-): TrackedTable {
-  const { dice, keyed } = choice
-  const key: TrackedColumn = { name: 'k', type: dice.pick(KEY_TYPES), role: 'key' }
-  const unique: TrackedColumn = { name: 'u', type: 'VARCHAR', role: 'unique' }
-  const constrained = !keyed ? [] : dice.chance(1, 2) ? [key, unique] : [key]
-  const counter: TrackedColumn = { name: 'n', type: 'INTEGER', role: 'counter' }
-  const count = PLAIN_MIN + dice.below(PLAIN_MAX - PLAIN_MIN + 1)
-  const plain = Array.from({ length: count }, () => drawColumn(world, dice))
-  return { name, columns: [...constrained, counter, ...plain] }
+const TABLES_MAX = 3
+
+type Create = CreateTableBuilder<string, string>
+
+interface Reference {
+  readonly parent: Table
+  readonly key: string
+  readonly column: string
 }
 
-interface TableChoice {
-  readonly dice: Dice
-  readonly keyed: boolean
+export function nameColumn({ world }: Actor, { type, isSmall }: ColumnBlueprint): Column {
+  reach(world, columnType(type).feature)
+  return { name: `c${freshNumber(world)}`, type, isSmall }
 }
 
-export function drawColumn(world: MutationPlanState, dice: Dice): TrackedColumn {
-  const type = dice.pick(world.language.types)
-  reach(world, type.feature)
-  return { name: `c${freshNumber(world)}`, type: type.name, role: 'plain' }
+export function drawDefault(actor: Actor, column: Column): Expression<unknown> {
+  reach(actor.world, 'default-value')
+  const value = sql.val(drawNonNull(actor, column))
+  return isInteger(column) && actor.dice.chance(1, 8) ? sql`(${value} + 1)` : value
 }
 
-/** CREATE TABLE. If the session has a transaction open, other sessions see the table after COMMIT only. */
-export function createTable(world: MutationPlanState, table: TrackedTable, by: TableCreator): void {
-  const columns = table.columns.map((column) => definition(column, world.language)).join(', ')
-  say(world, by.session, statement(`CREATE TABLE ${table.name} (${columns})`, { expect: 'ok' }))
-  world.catalog = withTable(world.catalog, table, by.inTransaction ? by.session : undefined)
-  world.keys.set(table.name, [])
-}
-
-interface TableCreator {
-  readonly session: string
-  readonly inTransaction: boolean
-}
-
-/** The CHECK of the counter column allows values below this. */
-const COUNTER_LIMIT = 1_000_000
-
-function definition(
-  { name, role, ...column }: TrackedColumn,
-  { inColumn, hasKeys }: Language,
-): string {
-  const type = inColumn(column.type)
-  const constraint = (text: string) => (hasKeys ? ` ${text}` : '')
-  switch (role) {
-    case 'key':
-      return `${name} ${type}${constraint('PRIMARY KEY')}`
-    case 'unique':
-      return `${name} ${type}${constraint('UNIQUE')}`
-    case 'counter':
-      return `${name} ${type} NOT NULL DEFAULT 7${constraint(`CHECK (${name} < ${COUNTER_LIMIT})`)}`
-    case 'plain':
-      return `${name} ${type}`
-  }
-}
-
-/** Key number `n` in the key's type. Different numbers give different keys, in the same order for numbers below 10^6. */
-export function keyText(table: TrackedTable, n: number): { type: string; text: string } {
-  const type = keyOf(table)?.type ?? 'INTEGER'
-  return { type, text: keySpelling(type, n) }
-}
-
-function keySpelling(type: string, n: number): string {
-  switch (columnType(type).name) {
-    case 'VARCHAR':
-      return `key ${String(n).padStart(6, '0')}`
-    case 'UUID':
-      return `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`
-    case 'DATE':
-      return new Date(Date.UTC(2000, 0, 1 + n)).toISOString().slice(0, 10)
-    case 'DECIMAL(18,2)':
-      return `${n}.25`
-    default:
-      return String(n)
-  }
-}
-
-/** A row for a table; `key` is undefined if the table has none. */
-export interface DrawnRow {
-  readonly key: number | undefined
-  readonly values: readonly TypedText[]
-}
-
-export type ViolatedConstraint = 'duplicate-key' | 'not-null' | 'check'
-
-export function drawRow(world: MutationPlanState, table: TrackedTable, dice: Dice): DrawnRow {
-  const key = keyOf(table) === undefined ? undefined : freshNumber(world)
-  return rowWithKey(world, table, { key, dice })
-}
-
-/** A row with this key. The value of the UNIQUE column is derived from the key. */
-export function rowWithKey(
-  world: MutationPlanState,
-  table: TrackedTable,
-  { key, dice }: KeyChoice,
-): DrawnRow {
-  const values = table.columns.map((column) => valueFor(world, column, { table, key, dice }))
-  return { key, values }
-}
-
-interface KeyChoice {
-  readonly key: number | undefined
-  readonly dice: Dice
-}
-
-function valueFor(
-  { language }: MutationPlanState,
-  column: TrackedColumn,
-  { table, key, dice }: KeyChoice & { readonly table: TrackedTable },
-): TypedText {
-  switch (column.role) {
-    case 'key':
-      return keyText(table, key ?? 0)
-    case 'unique':
-      return { type: 'VARCHAR', text: `u${key ?? 0}` }
-    case 'counter':
-      return { type: column.type, text: String(dice.below(5)) }
-    case 'plain':
-      return drawValue(language.typeNamed(column.type), dice)
-  }
-}
-
-export function withCounter(
-  table: TrackedTable,
-  row: DrawnRow,
-  flaw: 'not-null' | 'check',
-): DrawnRow {
-  const text = flaw === 'check' ? String(COUNTER_LIMIT) : null
-  const broken = { type: 'INTEGER', text }
-  const values = row.values.map((value, index) =>
-    table.columns[index]?.role === 'counter' ? broken : value,
+/** Creates a table with its first rows and indexes. It takes the place and the name of `replaced`. */
+export function createTable(actor: Actor, blueprint: Blueprint, replaced?: Table): void {
+  const { world, dice } = actor
+  const id = replaced?.id ?? freshNumber(world)
+  const draft = { ...layOut(actor, blueprint), id, name: replaced?.name ?? `t${id}`, indexes: [] }
+  const reference = drawReference({ ...actor, table: draft })
+  const columns = draft.columns.map(
+    (column): Column =>
+      column.name === reference?.column ? { ...column, usedBy: 'foreign-key' } : column,
   )
-  return { ...row, values }
+  const turn = { ...actor, table: { ...draft, columns, parentId: reference?.parent.id } }
+  const create = buildCreate(turn, blueprint, reference)
+  const exists = listTables(actor).some((table) => table.id === id)
+  const expect = world.script.steps.length === 0 ? 'ok' : undefined
+  sendDdl(actor, exists ? create.modifyFront(sql`OR REPLACE`) : create, { expect })
+  setTable(actor, id, turn.table)
+  world.nextKeys.delete(id)
+  fillTable(turn)
+  if (world.swarm.traits.has('index') && dice.chance(3, 4)) createIndex(turn)
 }
 
-export function columnList(table: TrackedTable): string {
-  return table.columns.map(({ name }) => name).join(', ')
+/** Names the columns, and drops the parts of a blueprint that contradict each other. */
+function layOut(
+  actor: Actor,
+  blueprint: Blueprint,
+): Pick<Table, 'columns' | 'keys' | 'hasPrimaryKey'> {
+  const named = blueprint.columns.map((column) => nameColumn(actor, column))
+  const toKey = (positions: readonly number[]) =>
+    positions
+      .flatMap((at) => named[at] ?? [])
+      .filter((column) => canIndex(actor, column))
+      .map(({ name }) => name)
+  const primary = toKey(blueprint.primaryKey)
+  const all = [primary, ...blueprint.uniqueKeys.map(toKey)].filter((key) => key.length > 0)
+  const keys = [...new Map(all.map((key) => [key.toSorted().join(), key])).values()]
+  const columns = named.map((column, index): Column => {
+    const traits = blueprint.columns[index]?.traits
+    const isFree = column !== named.findLast(isInteger) && !keys.flat().includes(column.name)
+    if (traits?.has('generated-column') && isFree)
+      return { name: column.name, type: 'INTEGER', isSmall: true, isGenerated: true }
+    return {
+      ...column,
+      isRequired: primary.includes(column.name) || traits?.has('not-null'),
+      isUnique: keys.some((key) => key.join() === column.name),
+      usedBy: traits?.has('check') && isInteger(column) ? 'check' : undefined,
+    }
+  })
+  return { columns, keys, hasPrimaryKey: primary.length > 0 }
 }
 
-/** The rows after VALUES: `($1::INTEGER, ...), (...)`. */
-export function valuesList(rows: readonly DrawnRow[], writer: StatementWriter): string {
-  return rows
-    .map(({ values }) => `(${values.map((value) => writer.value(value)).join(', ')})`)
-    .join(', ')
+function drawReference(turn: Turn): Reference | undefined {
+  const { world, table, dice } = turn
+  if (!world.swarm.traits.has('foreign-key')) return undefined
+  const isOwnParent = !world.language.isShared && dice.chance(1, 8)
+  const parents = isOwnParent ? [table] : listTables(turn).filter(({ id }) => id !== table.id)
+  const references = parents.flatMap((parent) =>
+    parent.columns
+      .filter((key) => key.isUnique && isComparable(key))
+      .flatMap((key) =>
+        listAlike(table.columns, key)
+          .filter((column) => !column.isGenerated && column !== key)
+          .map(({ name }) => ({ parent, key: key.name, column: name })),
+      ),
+  )
+  const outsideKeys = references.filter(({ column }) => !table.keys.flat().includes(column))
+  return pickAny(dice, dice.chance(1, 6) ? references : outsideKeys)
+}
+
+function buildCreate(turn: Turn, blueprint: Blueprint, reference: Reference | undefined): Create {
+  const { world, table, dice } = turn
+  const primary = table.hasPrimaryKey ? table.keys[0] : undefined
+  const inline = table.keys.filter((key) => key.length === 1 && dice.chance(3, 4))
+  let create: Create = builder.schema.createTable(table.name)
+  for (const [index, column] of table.columns.entries()) {
+    create = create.addColumn(
+      column.name,
+      sql.raw(world.language.inColumn(column.type)),
+      (empty) => {
+        let definition = defineColumn(turn, empty, {
+          ...column,
+          traits: blueprint.columns[index]?.traits ?? new Set(),
+        })
+        const key = inline.find(([name]) => name === column.name)
+        if (key) definition = key === primary ? definition.primaryKey() : definition.unique()
+        if (reference?.column !== column.name) return definition
+        reach(world, 'foreign-key')
+        return definition.references(`${reference.parent.name}.${reference.key}`)
+      },
+    )
+  }
+  for (const key of table.keys.filter((one) => !inline.includes(one))) {
+    const name = `k${freshNumber(world)}`
+    create =
+      key === primary
+        ? create.addPrimaryKeyConstraint(name, [...key])
+        : create.addUniqueConstraint(name, [...key])
+  }
+  if (table.keys.length > 1) reach(world, 'several-keys')
+  if (table.keys.some((key) => key.length > 1)) reach(world, 'compound-key')
+  return create
+}
+
+function defineColumn(
+  turn: Turn,
+  empty: ColumnDefinitionBuilder,
+  column: Column & ColumnBlueprint,
+): ColumnDefinitionBuilder {
+  const { world, table, dice } = turn
+  const integers = table.columns.filter((one) => isInteger(one) && !one.isGenerated)
+  const other = sql.ref(dice.pick(integers).name)
+  if (column.isGenerated) {
+    reach(world, 'generated-column')
+    return empty.generatedAlwaysAs(eb(other, dice.pick(['+', '%'] as const), sql.lit(2)))
+  }
+  let definition = column.traits.has('not-null') ? empty.notNull() : empty
+  if (column.traits.has('default-value'))
+    definition = definition.defaultTo(drawDefault(turn, column))
+  if (column.usedBy !== 'check') return definition
+  reach(world, 'check')
+  const own = sql.ref(column.name)
+  // Ordinary updates reach the tight limit. PostgreSQL would also apply it to rows that an upsert skips.
+  const isTight = !world.language.isShared && dice.chance(1, 2)
+  return definition.check(
+    isTight ? sql`${own} + ${other} <> 9` : eb(own, '<', sql.lit(CHECK_LIMIT)),
+  )
+}
+
+function addTable(turn: Turn): void {
+  const { world, table, dice } = turn
+  if (listTables(turn).length < TABLES_MAX) createTable(turn, dice.pick(world.blueprints))
+  else if (dice.chance(2, 3)) dropTable(turn)
+  else
+    sendDdl(
+      turn,
+      builder.schema.createTable(table.name).ifNotExists().addColumn('other', 'integer'),
+    )
+}
+
+function copyTable(turn: Turn): void {
+  const { world, table } = turn
+  if (listTables(turn).length >= TABLES_MAX) return
+  const id = freshNumber(world)
+  const columns = table.columns.map(({ name, type, isSmall }) => ({
+    name: `${name}_${id}`,
+    type,
+    isSmall,
+  }))
+  const query = selectFrom(table.name)
+    .select(table.columns.map(({ name }) => sql.ref(name).as(`${name}_${id}`)))
+    .where(drawFilter(turn))
+  sendDdl(turn, builder.schema.createTable(`t${id}`).as(query))
+  setTable(turn, id, { id, name: `t${id}`, columns, keys: [], indexes: [] })
+}
+
+function dropTable(turn: Turn): void {
+  if (isParent(turn)) return
+  const drop = builder.schema.dropTable(turn.table.name)
+  sendDdl(turn, turn.dice.pick([drop, drop.ifExists(), drop.cascade()]))
+  setTable(turn, turn.table.id, undefined)
+}
+
+function replaceTable(turn: Turn): void {
+  const { world, table, dice } = turn
+  if (isParent(turn)) return
+  if (world.language.isShared || dice.chance(1, 2)) dropTable(turn)
+  createTable(turn, dice.pick(world.blueprints), table)
 }

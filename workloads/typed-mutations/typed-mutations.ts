@@ -1,52 +1,57 @@
+import fc from 'fast-check'
 import {
-  type Dice,
+  addStorage,
+  anySession,
   defineWorkload,
-  keyOf,
+  diceOf,
   type Plan,
   planFrom,
-  story,
-  transactionOf,
+  reach,
+  type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
-import { alterTable } from './alters.js'
-import { copyFlawed, copyIntoTable, copyManyRows } from './copies.js'
+import { newPlan } from '../plan-state.js'
+import { ALTERS } from './alters.js'
+import { COPY_IN } from './copies.js'
+import { ERRORS } from './errors.js'
+import { INDEX_ACTIONS } from './indexes.js'
+import { INSERTS } from './inserts.js'
 import { languageFor } from './language.js'
-import { workWithObject } from './objects.js'
-import { echo, readSomething, readTable } from './reads.js'
-import { changeByForms, changeInCommonWays } from './statement-forms.js'
-import { createTable, drawTable, rowWithKey } from './tables.js'
-import {
-  abortTransaction,
-  badParameterInTransaction,
-  beginSomewhere,
-  compileErrorInTransaction,
-  createInTransaction,
-  finishSomewhere,
-  finishTransaction,
-  keyConflict,
-  updateConflict,
-} from './transactions.js'
-import { insertAfterWaiting, updateAfterWaiting } from './waiting-writers.js'
-import { type MutationPlanState, newWorld, PINNED_KEY } from './world.js'
-import {
-  insertDefault,
-  insertFlawed,
-  insertRows,
-  moveKey,
-  remove,
-  sendInsert,
-  update,
-  upsert,
-  writeSomething,
-} from './writes.js'
+import { MERGES } from './merges.js'
+import { OBJECTS } from './objects.js'
+import { READS, readByIndex, readTable } from './reads.js'
+import { anyAction, anyBlueprint, anySwarm, type Blueprint, chance, type Swarm } from './swarm.js'
+import { createTable, TABLE_ACTIONS } from './tables.js'
+import { beginTransaction, canRun, finishTransaction, recordWrite } from './transactions.js'
+import { UPDATES } from './updates.js'
+import { pickAny, shuffle } from './values.js'
+import { WAITING_WRITER } from './waiting-writers.js'
+import { type Action, type Actor, listTables, type Turn, type World } from './world.js'
 
-/** Steps kept free for the longest act, for ending the transactions and for the last reads. */
-const CLOSING_STEPS = 32
+const ACTIONS: readonly Action[] = [
+  INSERTS,
+  COPY_IN,
+  UPDATES,
+  MERGES,
+  ALTERS,
+  INDEX_ACTIONS,
+  TABLE_ACTIONS,
+  OBJECTS,
+  WAITING_WRITER,
+  READS,
+  ERRORS,
+].flat()
+
+/** Steps kept free for the longest move and the end of the case. */
+const CLOSING_STEPS = 20
+/** More than a case needs, because a move that does not suit its table sends nothing. */
+const MOVE_COUNT = 70
+const SCRATCH_PERCENT = 40
+const FINISH_PERCENT = 30
 
 export const typedMutations = defineWorkload({
   name: 'typed-mutations',
-  summary:
-    'Three sessions insert, update and delete values of every type, in transactions that meet.',
+  summary: 'Random writes and schema changes on random tables, in overlapping transactions.',
   requires: ['multi-session', 'schemas', 'transactions'],
   leavesOut: {
     'duckdb-types': 'the types and statements that only DuckDB has',
@@ -55,60 +60,135 @@ export const typedMutations = defineWorkload({
   },
   features: featuresOf('typed-mutations'),
   plan: (context) => {
-    const { isShared, hasKeys } = languageFor(context)
-    const ifKeys = <T>(intent: T): readonly T[] => (hasKeys ? [intent] : [])
-    return story<MutationPlanState>({
-      begin: (dice) => createTables(newWorld(context), dice),
-      intents: [
-        { weight: 10, act: writeSomething(insertRows, {}) },
-        { weight: 4, act: writeSomething(insertFlawed, { keyed: true, changed: true }) },
-        { weight: 2, act: writeSomething(insertDefault, { keyed: true }) },
-        ...ifKeys({ weight: 5, act: writeSomething(upsert, { keyed: true, changed: true }) }),
-        { weight: 6, act: writeSomething(update, { changed: true }) },
-        { weight: 1, act: writeSomething(moveKey, { keyed: true, changed: true }) },
-        { weight: 4, act: writeSomething(remove, { changed: true }) },
-        { weight: 8, act: readSomething },
-        { weight: 2, act: echo },
-        { weight: 4, act: beginSomewhere },
-        { weight: 6, act: finishSomewhere },
-        { weight: 3, act: abortTransaction },
-        { weight: 2, act: compileErrorInTransaction },
-        { weight: 3, act: badParameterInTransaction },
-        { weight: 2, act: createInTransaction },
-        { weight: 2, act: isShared ? updateAfterWaiting : updateConflict },
-        ...ifKeys({ weight: 2, act: isShared ? insertAfterWaiting : keyConflict }),
-        { weight: 3, act: alterTable },
-        { weight: 3, act: writeSomething(copyIntoTable, {}) },
-        ...ifKeys({ weight: 2, act: writeSomething(copyFlawed, { keyed: true, changed: true }) }),
-        { weight: 2, act: copyManyRows },
-        { weight: 5, act: changeByForms },
-        { weight: 4, act: workWithObject },
-      ],
-      length: { min: 8, max: 24 },
-      full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
-      end: endStory,
-    })
+    const language = languageFor(context)
+    return anySwarm(language, ACTIONS)
+      .chain((swarm) =>
+        fc.record({
+          swarm: fc.constant(swarm),
+          isScratch: chance(SCRATCH_PERCENT),
+          blueprints: fc.array(anyBlueprint(language, swarm), {
+            minLength: swarm.traits.has('foreign-key') ? 2 : 1,
+            maxLength: 2,
+          }),
+          moves: fc.array(anyMove(swarm), { minLength: MOVE_COUNT, maxLength: MOVE_COUNT }),
+          salt: fc.nat(),
+        }),
+      )
+      .map((draft) => placePlan(context, draft))
   },
 })
 
-function createTables(world: MutationPlanState, dice: Dice): MutationPlanState {
-  for (const [index, keyed] of [true, true, false].entries()) {
-    const table = drawTable(world, `t${index}`, { dice, keyed })
-    createTable(world, table, { session: 'a', inTransaction: false })
-    const rows = [rowWithKey(world, table, { key: keyOf(table) && PINNED_KEY, dice })]
-    sendInsert(world, { session: 'a', table, rows, dice, expect: 'ok' })
-  }
-  return world
+/** One action, with a session and transaction boundaries that are drawn independently of it. */
+interface Move {
+  readonly action: Action
+  readonly sessionIndex: number
+  readonly begins: boolean
+  readonly finishes: boolean
+  /** Seeds the choices that depend on the tables at that point, such as columns and values. */
+  readonly salt: number
 }
 
-function endStory(world: MutationPlanState, dice: Dice): Plan {
-  for (const { name } of world.script.sessions) {
-    if (transactionOf(world.script, name) === 'idle') continue
-    finishTransaction(world, name, dice.chance(2, 3) ? 'COMMIT' : 'ROLLBACK')
+interface Draft {
+  readonly swarm: Swarm
+  readonly blueprints: readonly Blueprint[]
+  readonly moves: readonly Move[]
+  readonly isScratch: boolean
+  readonly salt: number
+}
+
+function anyMove({ actions, sessionCount, beginPercent }: Swarm): fc.Arbitrary<Move> {
+  return fc.record({
+    action: anyAction(actions),
+    // The first session does most of the work, so the others hold old snapshots.
+    sessionIndex: fc.oneof(fc.constant(0), fc.nat(sessionCount - 1)),
+    begins: chance(beginPercent),
+    finishes: chance(FINISH_PERCENT),
+    salt: fc.nat(),
+  })
+}
+
+/** A plan that is only safe in a scratch database is built again if the subject cannot attach one. */
+function placePlan(context: WorkloadContext, draft: Draft): Plan {
+  const plan = buildPlan(context, draft)
+  if (!draft.isScratch) return plan
+  const moved = addStorage(plan, context, diceOf(draft.salt + 1))
+  return moved === plan ? buildPlan(context, { ...draft, isScratch: false }) : moved
+}
+
+function buildPlan(
+  context: WorkloadContext,
+  { swarm, blueprints, moves, isScratch, salt }: Draft,
+): Plan {
+  const world: World = {
+    ...newPlan(context, {
+      a: 'leader',
+      b: 'follower',
+      ...(swarm.sessionCount > 2 && { c: 'any' }),
+    }),
+    nextNumber: 0,
+    language: languageFor(context),
+    swarm,
+    blueprints,
+    isScratch,
+    tables: new Map(),
+    open: new Map(),
+    nextKeys: new Map(),
+    deletedFrom: new Set(),
+    retyped: new Set(),
   }
-  for (const table of world.catalog.slice(0, 3)) {
-    for (const session of ['b', dice.pick(['a', 'c'])]) readTable(world, { session, table, dice })
+  const dice = diceOf(salt)
+  const sessions = shuffle(dice, world.script.sessions).map(({ name }) => name)
+  for (const blueprint of blueprints) createTable({ world, session: 'a', dice }, blueprint)
+  // Outside a scratch database, some DDL is only safe before the first delete, so some of it goes first.
+  const early = isScratch
+    ? []
+    : moves.filter(({ action }) => action.scansRows).slice(0, dice.below(4))
+  for (const move of new Set([...early, ...moves])) {
+    if (world.script.steps.length >= Math.min(swarm.stepCount, context.maxSteps - CLOSING_STEPS))
+      break
+    play({ world, session: sessions[move.sessionIndex] ?? 'a', dice: diceOf(move.salt) }, move)
   }
-  changeInCommonWays(world, dice)
+  for (const session of sessions) finishTransaction({ world, session, dice })
+  readAllTables({ world, session: 'b', dice })
+  reach(world, 'integrity-checks')
   return planFrom(world.script)
+}
+
+function play(actor: Actor, { action, begins, finishes }: Move): void {
+  const { world, session, dice } = actor
+  const isBeginning = begins && !world.open.has(session)
+  if (isBeginning) beginTransaction(actor)
+  // Some transactions only hold a snapshot for now.
+  if (isBeginning && world.swarm.sessionCount > 1 && dice.chance(1, 3)) return
+  const table = pickAny(dice, listTables(actor))
+  if (table) runAction({ ...actor, table }, action)
+  if (finishes) finishTransaction(actor)
+}
+
+function runAction(turn: Turn, action: Action): void {
+  const { world, dice } = turn
+  const stepCount = world.script.steps.length
+  if (canRun(turn, action)) action.run(turn)
+  if (world.script.steps.length === stepCount) return
+  reach(world, action.name)
+  if (action.kind === 'read') return
+  recordWrite(turn, action)
+  if (dice.chance(2, 5)) readBack(turn)
+}
+
+/** Reads a changed table before later writes can hide a wrong row. */
+function readBack(turn: Turn): void {
+  const { world, dice } = turn
+  const reader = { ...turn, session: dice.chance(1, 2) ? anySession(world, dice) : turn.session }
+  const table = listTables(reader).find(({ id }) => id === turn.table.id)
+  if (!table) return
+  if (reader.session !== turn.session) reach(world, 'read-elsewhere')
+  dice.pick([readTable, readTable, readTable, readByIndex])({ ...reader, table })
+}
+
+function readAllTables(actor: Actor): void {
+  for (const table of listTables(actor)) {
+    readTable({ ...actor, table })
+    readByIndex({ ...actor, table })
+  }
 }

@@ -143,6 +143,8 @@ test('the stored strings do not change', () => {
     distinct-partition: the different rows of a query are not those of its parts
     aggregate-partition: an aggregate of all rows is not that of its parts
     constant-folding: a query has other rows when its constants are columns
+    constraint-violated: committed rows violate a VARIANT constraint
+    index-differs-from-scan: an index lookup and a scan find different rows
     setting-changes-result: a query has another DETAIL under other settings (VARIANT)
     setting-causes-error: a query ends with an internal error under other settings (VARIANT)
     unwritten-state: a read shows what was never there

@@ -28,12 +28,22 @@ test('all that both understand is reached, and nothing that only DuckDB does', (
   const left = typedMutations.features.filter((feature) => !reached.has(feature))
   expect(left).toMatchInlineSnapshot(`
     [
+      "alter-struct-field",
+      "checkpoint",
+      "ddl-after-uncommitted-write",
+      "ddl-beside-snapshot",
       "generated-column",
       "insert-by-name",
       "insert-or-ignore",
       "insert-or-replace",
       "macro",
+      "merge-by-source",
+      "merge-shorthand",
+      "nested-begin",
       "nul-byte",
+      "parquet-round-trip",
+      "reopen",
+      "scratch-database",
       "type-array",
       "type-bignum",
       "type-bit",
@@ -56,6 +66,7 @@ test('all that both understand is reached, and nothing that only DuckDB does', (
       "type-usmallint",
       "type-utinyint",
       "type-variant",
+      "wal-replay",
     ]
   `)
 })

@@ -27,3 +27,27 @@ test.each([
     expect(answers.filter((one) => one.expect !== undefined && one.expect !== one.got)).toEqual([])
   }
 })
+
+const PLANS = Array.from({ length: 300 }, (_, seed) =>
+  planOf(typedMutations, { supports: () => true, maxSteps: 80 }, BigInt(seed)),
+)
+
+test('no column is added with a default that invalidates the database of DuckDB 1.5.6', () => {
+  const added = PLANS.flatMap(statementsOf).filter(({ sql }) => /ADD COLUMN.* DEFAULT /.test(sql))
+  expect(added.length).toBeGreaterThan(0)
+  expect(added.filter(({ sql }) => /(?:\]|(?:STRUCT|MAP)\(.*\)) DEFAULT /.test(sql))).toEqual([])
+})
+
+test('an index is built over deleted rows only in a scratch database', () => {
+  const pattern =
+    /^(?:DELETE FROM|UPDATE|MERGE INTO) (\w+) [\s\S]*^(?:CREATE.* INDEX \w+ ON \1 |ALTER TABLE \1 ADD CONSTRAINT)/m
+  const risky = PLANS.filter((plan) =>
+    pattern.test(
+      statementsOf(plan)
+        .map(({ sql }) => sql)
+        .join('\n'),
+    ),
+  )
+  expect(risky.length).toBeGreaterThan(0)
+  expect(risky.filter(({ features }) => !features.includes('scratch-database'))).toEqual([])
+})

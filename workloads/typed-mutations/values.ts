@@ -1,0 +1,89 @@
+import { type RawBuilder, sql } from 'kysely'
+import { type Dice, drawPresent, literal, type TypedText } from '../../src/building-blocks.js'
+import type { Language } from './language.js'
+import { type Actor, type Column, isInKey, type Turn } from './world.js'
+
+/** How many values a tiny domain has. */
+export const DOMAIN_SIZE = 5
+/** Column checks reject this value. */
+export const CHECK_LIMIT = 1_000_000
+export const SMALL_STRUCT = 'STRUCT(a INTEGER, "b c" VARCHAR)'
+
+/** The nth value of each type that has a tiny domain. Different positions give different values. */
+const DOMAINS: Readonly<Record<string, (n: number) => string>> = {
+  INTEGER: String,
+  BIGINT: String,
+  // Prefixes of each other, and strings too long for DuckDB to inline.
+  VARCHAR: (n) => ['a', 'ab', ''][n] ?? `a long shared prefix ${n}`,
+  'DECIMAL(18,2)': (n) => `${n}.25`,
+  DOUBLE: (n) => `${n}.5`,
+  DATE: (n) => new Date(Date.UTC(2000, 0, 1 + n)).toISOString().slice(0, 10),
+  UUID: (n) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`,
+  'INTEGER[]': (n) => ['[]', '[NULL]'][n] ?? `[${n}, 1]`,
+  [SMALL_STRUCT]: (n) => `{'a': ${n}, 'b c': ${n % 2 ? 'NULL' : 'x'}}`,
+}
+
+export function listSmallTypes({ types }: Language): readonly string[] {
+  return Object.keys(DOMAINS).filter((type) => types.some(({ name }) => name === type))
+}
+
+export function isInteger({ type, isSmall }: Column): boolean {
+  return isSmall && (type === 'INTEGER' || type === 'BIGINT')
+}
+
+export function getValue({ world }: Actor, { type, isSmall }: Column, position: number): TypedText {
+  const { edges } = world.language.typeNamed(type)
+  const text = isSmall ? DOMAINS[type]?.(position) : edges[position % edges.length]
+  return { type, text: text ?? null }
+}
+
+export function drawNonNull(actor: Actor, column: Column): TypedText {
+  const { world, dice } = actor
+  return column.isSmall
+    ? getValue(actor, column, dice.below(DOMAIN_SIZE))
+    : drawPresent(world.language.typeNamed(column.type), dice)
+}
+
+export function drawCell(actor: Actor, column: Column): TypedText {
+  const isNull = !column.isRequired && actor.dice.chance(1, 5)
+  return isNull ? { type: column.type, text: null } : drawNonNull(actor, column)
+}
+
+/** A row whose key columns all have the value at this position of their domain. */
+export function drawRow(turn: Turn, columns: readonly Column[], position: number): TypedText[] {
+  return columns.map((column) =>
+    isInKey(turn.table, column) ? getValue(turn, column, position) : drawCell(turn, column),
+  )
+}
+
+export function drawNewRow(turn: Turn, columns: readonly Column[]): TypedText[] {
+  const position = turn.world.nextKeys.get(turn.table.id) ?? 0
+  turn.world.nextKeys.set(turn.table.id, position + 1)
+  return drawRow(turn, columns, position)
+}
+
+/** Up to `countMax` different positions, most of which existing rows have. */
+export function drawPositions(dice: Dice, countMax: number): readonly number[] {
+  return pickSome(dice, [...Array(DOMAIN_SIZE + 3).keys()], countMax)
+}
+
+/** A literal that has its type in any context, even if it is NULL. */
+export function typedLiteral({ world }: Actor, value: TypedText): RawBuilder<unknown> {
+  const text =
+    value.text === null ? `NULL::${value.type}` : literal(value, value.type !== 'INTEGER')
+  return sql.raw(world.language.cast(text))
+}
+
+/** Between one and `countMax` of the items in random order, or none if there are none. */
+export function pickSome<T>(dice: Dice, items: readonly T[], countMax = items.length): T[] {
+  return shuffle(dice, items).slice(0, 1 + dice.below(Math.max(1, countMax)))
+}
+
+export function pickAny<T>(dice: Dice, items: readonly T[]): T | undefined {
+  return items.length === 0 ? undefined : dice.pick(items)
+}
+
+export function shuffle<T>(dice: Dice, items: readonly T[]): T[] {
+  const left = [...items]
+  return items.flatMap(() => left.splice(dice.below(left.length), 1))
+}
