@@ -23,7 +23,10 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
     unbiased: true,
   })
   const dice = diceOf(seed ^ DELIVERY_SALT)
-  return varySpelling(varyProtocol(plan as Plan, context.supports, dice), context.supports, dice)
+  // The DuckLake client runs in process and chooses its own protocol for the catalog.
+  const isInProcess = workload.requires.includes('ducklake-client')
+  const sent = isInProcess ? (plan as Plan) : varyProtocol(plan as Plan, context.supports, dice)
+  return varySpelling(sent, context.supports, dice)
 }
 
 /** Keeps one arbitrary for each workload and context, because building it takes longer than drawing a plan from it. */

@@ -26,7 +26,7 @@ export async function inParts(
 ): Promise<CaseInParts> {
   const done: CaseInParts['done'][number][] = []
   let { trial, blockedAt } = first
-  while (blockedAt !== undefined) {
+  while (blockedAt !== undefined && !hasBrokenLake(trial)) {
     const rest = restOfCase(trial.evidence, blockedAt)
     const next = rest && (await run(rest.plan, done.length + 1))
     if (!rest || !next) break
@@ -35,6 +35,14 @@ export async function inParts(
     blockedAt = next.blockedAt
   }
   return { trial, done }
+}
+
+/** A lake that is wrong by itself usually stays wrong, so each rerun would only fail at its next read. */
+function hasBrokenLake({ evidence, verdicts }: Trial): boolean {
+  return (
+    evidence.subject.target.profile === 'ducklake' &&
+    verdicts.some(({ oracle, verdict }) => oracle.judgesSubjectAlone && verdict.kind === 'mismatch')
+  )
 }
 
 export interface RestOfCase {

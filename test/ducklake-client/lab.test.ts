@@ -10,6 +10,7 @@ import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
+import type { Plan } from '../../src/model/plan.js'
 import type { Target } from '../../src/model/target.js'
 import { openLakeTarget } from '../../src/targets/ducklake/open-lake.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
@@ -24,26 +25,43 @@ const ORACLES = [differential, lakeModel, state, catalogInvariants]
 const SEED = 1n
 /** As in a run, so that these are the cases of `goldeneye run ducklake-client --seed 1`. */
 const STEPS_MAX = 80
-const CASES = 2
 /** Long, because a busy machine must not look like a fault: attaching a new lake can take it half a minute. */
 const TIMEOUT_MS = 300_000
-/** If a place no longer shows its mutant because the workload has changed, the first cases are tried. */
+/** For each mutant, the shortest generated cases that fit its pattern are tried. */
 const CASES_TRIED = 6
+const CONTEXT = { supports: () => true, maxSteps: STEPS_MAX }
+const PLANS = Array.from({ length: 600 }, (_, index) =>
+  planOf(ducklakeClient, CONTEXT, caseSeed(SEED, ducklakeClient.name, index)),
+).sort((a, b) => a.steps.length - b.steps.length)
 
-/** Faults of the lab that the client meets, each with a case that shows it. */
-const PLACES: readonly (readonly [MutantName, number])[] = [
-  ['no-copy', 0],
-  ['copy-in-last-row-lost', 0],
-  ['copy-in-binary-null-is-zero', 0],
-  ['commit-lost', 0],
-  ['commit-rows-twice', 0],
-  ['changes-row-lost', 0],
-  ['lost-race-answered-ok', 0],
-  ['snapshot-key-not-held', 0],
-  ['values-update-first-row', 0],
-  ['number-compared-as-text', 0],
-  ['time-travel-strict', 0],
+const WRITES_FILE = /INSERT .* FROM range/
+const READS_CATALOG = /INSERT .*c1.* FROM range[\s\S]*ducklake_snapshot_changes/
+const RACES = /a BEGIN\na INSERT .*\nb INSERT .*\na COMMIT/
+
+/** Faults of the lab that the client meets, each with a pattern for the cases that can show it. */
+const PLACES: readonly (readonly [MutantName, RegExp])[] = [
+  ['no-copy', WRITES_FILE],
+  ['copy-in-last-row-lost', WRITES_FILE],
+  ['copy-in-binary-null-is-zero', WRITES_FILE],
+  ['commit-lost', WRITES_FILE],
+  ['commit-rows-twice', WRITES_FILE],
+  ['changes-row-lost', READS_CATALOG],
+  ['lost-race-answered-ok', RACES],
+  ['snapshot-key-not-held', RACES],
+  ['values-update-first-row', READS_CATALOG],
+  ['number-compared-as-text', /AT \(VERSION[\s\S]*ducklake_snapshot_changes/],
+  ['time-travel-strict', /AT \(TIMESTAMP/],
 ]
+
+function findPlans(pattern: RegExp): readonly Plan[] {
+  return PLANS.filter((plan) => pattern.test(printSteps(plan))).slice(0, CASES_TRIED)
+}
+
+function printSteps({ steps }: Plan): string {
+  return steps
+    .map((step) => `${step.session} ${step.kind === 'statement' ? step.statement.sql : ''}`)
+    .join('\n')
+}
 
 const extensions = findExtensions()
 
@@ -83,10 +101,8 @@ if ('missing' in extensions) {
 
     let scopeCount = 0
     /** What a case shows on the lab with one mutant, or healthy; undefined where both sides agree. */
-    const shown = async (index: number, mutant?: MutantName): Promise<string | undefined> => {
+    const shown = async (plan: Plan, mutant?: MutantName): Promise<string | undefined> => {
       await lab.mutate(new Set(mutant === undefined ? [] : [mutant]))
-      const context = { supports: () => true, maxSteps: STEPS_MAX }
-      const plan = planOf(ducklakeClient, context, caseSeed(SEED, ducklakeClient.name, index))
       const tried = await tryPlan(plan, { ...sides, profile: ducklake }, ORACLES, {
         timeoutMs: TIMEOUT_MS,
         nowNs: () => process.hrtime.bigint(),
@@ -100,13 +116,13 @@ if ('missing' in extensions) {
     }
 
     test('a catalog in the lab is like one in a file', async () => {
-      for (let index = 0; index < CASES; index += 1) expect(await shown(index)).toBeUndefined()
+      for (const pattern of [RACES, READS_CATALOG])
+        expect(await shown(findPlans(pattern)[0] as Plan)).toBeUndefined()
     })
 
-    test.each(PLACES)('%s is found', async (mutant, place) => {
-      const others = Array.from({ length: CASES_TRIED }, (_, index) => index)
-      for (const index of [place, ...others]) {
-        const what = await shown(index, mutant)
+    test.each(PLACES)('%s is found', async (mutant, pattern) => {
+      for (const [index, plan] of findPlans(pattern).entries()) {
+        const what = await shown(plan, mutant)
         if (what === undefined) continue
         console.log(`${mutant}: case ${index}, ${what.split('\n')[0]}`)
         return
