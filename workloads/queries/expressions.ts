@@ -6,6 +6,7 @@ import {
   type Vocabulary,
   vocabulary,
 } from './functions/forms.js'
+import { UNORDERED } from './functions/notes.js'
 import { CONSTANTS, literalOf, QUERY_TYPES, type QueryType } from './functions/types.js'
 
 /** Something that an expression can name: a column, or a parameter of a macro. */
@@ -85,6 +86,7 @@ export function calling(form: Form, scope: Scope, depth: number, dice: Dice): Ex
     }
     sql += texts[at + 1]
   }
+  if (UNORDERED.test(form.name)) sql = `list_sort(${sql})`
   const narrow = isWide ? `(${sql})::DECIMAL(18,2)` : sql
   return {
     sql: narrow,

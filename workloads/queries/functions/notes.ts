@@ -9,3 +9,6 @@ export const FRAGILE = /^(?:struct_keys|(?:list|array)_select)$/
 /** Macros that call an aggregate, and functions of its state. */
 export const AGGREGATING =
   /^(?:finalize|combine|wavg|weighted_avg|geomean|geometric_mean|json_group_.*)$/
+
+/** The order of the elements in their result is unspecified, so queries sort it. */
+export const UNORDERED = /^(?:list|array)_(?:distinct|intersect)$/
