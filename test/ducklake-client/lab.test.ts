@@ -36,6 +36,7 @@ const PLANS = Array.from({ length: 600 }, (_, index) =>
 
 const WRITES_FILE = /INSERT .* FROM range/
 const READS_CATALOG = /INSERT .*c1.* FROM range[\s\S]*ducklake_snapshot_changes/
+const PASSES_TEN_SNAPSHOTS = /^(?!.*BEGIN)(?:.*?INSERT){10}/s
 const RACES = /a BEGIN\na INSERT .*\nb INSERT .*\na COMMIT/
 
 /** Faults of the lab that the client meets, each with a pattern for the cases that can show it. */
@@ -49,7 +50,7 @@ const PLACES: readonly (readonly [MutantName, RegExp])[] = [
   ['lost-race-answered-ok', RACES],
   ['snapshot-key-not-held', RACES],
   ['values-update-first-row', READS_CATALOG],
-  ['number-compared-as-text', /AT \(VERSION[\s\S]*ducklake_snapshot_changes/],
+  ['number-compared-as-text', PASSES_TEN_SNAPSHOTS],
   ['time-travel-strict', /AT \(TIMESTAMP/],
 ]
 
