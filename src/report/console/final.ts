@@ -1,6 +1,5 @@
 import { LOOKS } from '../conclusion.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
-import { describeExpectedSource } from '../headline/expected-source.js'
 import { formatCount, formatDuration, plural } from '../numbers.js'
 import { type Remarks, remarksOf } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
@@ -87,7 +86,6 @@ export function findingBlock(
 ): readonly string[] {
   const paint = painter(color)
   const [title, ...lines] = findingText(finding, summary)
-  const source = describeExpectedSource(finding.mismatch)
   const commandLine = (command: 'replay' | 'reduce') =>
     `    ${command}     ${replayLines(getTargets(finding, summary), finding, folder, command)[0]}`
   return [
@@ -95,7 +93,6 @@ export function findingBlock(
     ...lines.map(
       (line) => `    ${line.endsWith('◀') || line.includes('▶') ? paint('fail', line) : line}`,
     ),
-    ...(source ? [`    ${paint('soft', source)}`] : []),
     commandLine('replay'),
     ...(folder && finding.reduced?.minimal === false
       ? [`${commandLine('reduce')}  # not minimal yet`]
