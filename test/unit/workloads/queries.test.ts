@@ -15,6 +15,8 @@ let connection: DuckDBConnection
 beforeAll(async () => {
   instance = await DuckDBInstance.create(':memory:', { threads: '1' })
   connection = await instance.connect()
+  // This optimizer moves repeated expressions out of TRY (docs/upstream-bugs.md).
+  await connection.run("SET disabled_optimizers = 'common_subexpressions'")
   const columns = types.map((type, at) => {
     const values = [...type.usual, 'NULL'].map((value) => literalOf(type, value))
     return `unnest([${values.join(', ')}]) AS c${at}`
