@@ -30,7 +30,7 @@ test('a server that ends at a statement and stays away: a finding with that stat
   expect(code).toBe(1)
   expect(stdout).toContain('nothing listens on 127.0.0.1')
   const [seen] = ofType(place, 'mismatch-seen')
-  expect(seen?.statement).toContain('INSERT INTO t0')
+  expect(seen?.statement).toContain('INSERT INTO ${db:store}.main.t0')
   expect(ofType(place, 'finding-closed')).toHaveLength(1)
 })
 
@@ -100,7 +100,7 @@ test('a server that ends at a statement and comes back: confirmed, and made smal
   expect(code).toBe(1)
   const [closed] = ofType(place, 'finding-closed')
   expect(closed).toMatchObject({ status: 'confirmed', mismatch: { mismatch: 'crash' } })
-  expect(closed?.case).toContain('INSERT INTO t0')
+  expect(closed?.case).toContain('INSERT INTO ${db:store}.main.t0')
 })
 
 /** The last statement of its small question, so that only goldeneye's own statements come after it. */

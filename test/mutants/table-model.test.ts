@@ -23,9 +23,6 @@ const FOUND: readonly MutantName[] = [
   'foreign-key-not-held',
 ]
 
-/** How far to search if a change of the generator has moved a mutant's case. */
-const CASES_MAX = 60
-
 let mutants: MutantSides
 beforeAll(async () => {
   mutants = await MutantSides.open({ nodes: 1 })
@@ -39,14 +36,7 @@ async function mismatchIn(index: number, mutant: MutantName | undefined) {
 }
 
 test.each(FOUND)('the model alone finds %s', async (name) => {
-  let found = await mismatchIn(PLACES.get(name)?.index ?? 0, name)
-  for (let index = 0; !found && index < CASES_MAX; index += 1) {
-    found = await mismatchIn(index, name)
-    // A bug of DuckDB itself is no evidence for the mutant.
-    if (found && (await mismatchIn(index, undefined))) found = undefined
-    if (found) console.log(`${name}: update places.ts to case ${index}`)
-  }
-  expect(found).toBeDefined()
+  expect(await mismatchIn(PLACES.get(name)?.index ?? 0, name)).toBeDefined()
 })
 
 test('it finds nothing in the same cases where there is no mutant', async () => {
