@@ -12,6 +12,14 @@ interface RightRow {
   readonly values: readonly (string | null)[]
   /** The last write that changed it or tried to. */
   readonly by: AnsweredWrite
+  /** The updates and deletes of this row that the server rejected. */
+  readonly rejected: readonly RejectedChange[]
+}
+
+interface RejectedChange {
+  readonly by: AnsweredWrite
+  /** What the update would have added to the value. Null for a delete. */
+  readonly added: number | null
 }
 
 export type RightRows = ReadonlyMap<string, RightRow>
@@ -22,12 +30,18 @@ export function rightRows(writes: readonly AnsweredWrite[]): RightRows {
   for (const by of writes) {
     const { expected, end } = by
     if (expected.kind === 'violates')
-      for (const key of expected.keys) rows.set(key, { values: [null], by })
+      for (const key of expected.keys) rows.set(key, { values: [null], by, rejected: [] })
     if (expected.kind !== 'changes') continue
     for (const { key, before, after } of expected.rows) {
-      if (end === 'done') rows.set(key, { values: [after], by })
-      else if (end === 'unknown') rows.set(key, { values: [before, after], by })
-      else if (before === null) rows.set(key, { values: [null], by })
+      const row = before === null ? undefined : rows.get(key)
+      const rejected = row?.rejected ?? []
+      if (end === 'done') rows.set(key, { values: [after], by, rejected })
+      else if (end === 'unknown') rows.set(key, { values: [before, after], by, rejected })
+      else if (before === null) rows.set(key, { values: [null], by, rejected })
+      else if (row) {
+        const added = after === null ? null : Number(after) - Number(before)
+        rows.set(key, { ...row, rejected: [...rejected, { by, added }] })
+      }
     }
   }
   return rows
@@ -73,7 +87,20 @@ interface FoundValue {
   readonly session: string
 }
 
-function wrongValue({ key, value, session }: FoundValue, { by, values }: RightRow): Mismatch {
+/** The rejected write that explains a wrong value if the server executed it anyway. */
+function findRejectedCause(value: string | null, row: RightRow): AnsweredWrite | undefined {
+  if (value === null) return row.rejected.find(({ added }) => added === null)?.by
+  const reachable = new Set(row.values.filter((one) => one !== null).map(Number))
+  for (const { added, by } of row.rejected) {
+    for (const earlier of [...reachable]) reachable.add(earlier + (added ?? 0))
+    if (reachable.has(Number(value))) return by
+  }
+  return undefined
+}
+
+function wrongValue({ key, value, session }: FoundValue, row: RightRow): Mismatch {
+  const { values } = row
+  const by = findRejectedCause(value, row) ?? row.by
   const [right = null] = values
   // Updates add to a value, so it is too large after one that was done twice.
   const isTwice = value !== null && right !== null && Number(value) > Number(right)
