@@ -6,7 +6,7 @@ import {
   type Vocabulary,
   vocabulary,
 } from './functions/forms.js'
-import { UNORDERED } from './functions/notes.js'
+import { UNORDERED, UNSAFE_IN_TRY } from './functions/notes.js'
 import { CONSTANTS, literalOf, QUERY_TYPES, type QueryType } from './functions/types.js'
 
 /** Something that an expression can name: a column, or a parameter of a macro. */
@@ -65,27 +65,27 @@ function canGuard({ isRisky, isConstant }: Expression, { rejectsTry }: Scope): b
 
 export function calling(form: Form, scope: Scope, depth: number, dice: Dice): Expression {
   const { texts, holes, returns = '-', fails, isWide, isDelicate, isFragile, givesEdges } = form
-  let [sql, isRisky] = [texts[0] ?? '', fails === 'often']
+  let isRisky = fails === 'often'
   let hasEdges = fails !== 'never' || givesEdges === true
   let isConstant = true
-  for (const [at, hole] of holes.entries()) {
+  const drawn = holes.map((hole): string => {
     const constants = CONSTANTS[hole]
-    if (constants) sql += dice.pick(constants)
-    else {
-      const argument = drawExpression(
-        hole,
-        scope,
-        depth > 0 && !isDelicate ? dice.below(depth + 1) : 0,
-        dice,
-      )
-      // It is drawn in any case, so that the rest of the plan does not depend on which functions are fragile.
-      sql += isFragile ? plain(hole, scope) : argument.sql
-      isRisky ||= argument.isRisky === true || (argument.hasEdges && fails === 'at-limits')
-      hasEdges ||= argument.hasEdges
-      isConstant &&= argument.isConstant === true
-    }
-    sql += texts[at + 1]
-  }
+    if (constants) return dice.pick(constants)
+    const innerDepth = depth > 0 && !isDelicate ? dice.below(depth + 1) : 0
+    const argument = drawExpression(hole, scope, innerDepth, dice)
+    isRisky ||= argument.isRisky === true || (argument.hasEdges && fails === 'at-limits')
+    hasEdges ||= argument.hasEdges
+    isConstant &&= argument.isConstant === true
+    return argument.sql
+  })
+  // Arguments are replaced after they are drawn, so the rest of the plan does not depend on these workarounds.
+  const filled = holes.map((hole, at) => {
+    const argument = drawn[at] ?? ''
+    const isUnsafe = isFragile || (isRisky && UNSAFE_IN_TRY.test(argument))
+    return (isUnsafe && !CONSTANTS[hole] ? plain(hole, scope) : argument) + texts[at + 1]
+  })
+  let sql = (texts[0] ?? '') + filled.join('')
+  if (isRisky && UNSAFE_IN_TRY.test(sql) && LITERALS.has(returns)) sql = plain(returns, scope)
   if (UNORDERED.test(form.name)) sql = `list_sort(${sql})`
   const narrow = isWide ? `(${sql})::DECIMAL(18,2)` : sql
   return {

@@ -49,6 +49,7 @@ test.each(types.map(({ key }) => key))(
     const drawn = Array.from({ length: EXPRESSION_COUNT }, (_, at) => {
       return safely(drawExpression(key, scope, at % 4, dice))
     })
+    expect(drawn.filter((sql) => /^TRY\(.*(?:coalesce|ifnull)\(/.test(sql))).toEqual([])
     const expected = await typeOf(`NULL::${QUERY_TYPES.get(key)?.sql}`)
     const found = await Promise.all(drawn.map(typeOf))
     const others = drawn.filter((_, at) => found[at] !== expected)

@@ -12,3 +12,6 @@ export const AGGREGATING =
 
 /** The order of the elements in their result is unspecified, so queries sort it. */
 export const UNORDERED = /^(?:list|array)_(?:distinct|intersect)$/
+
+/** Inside TRY, DuckDB 1.5.6 intermittently returns wrong values or crashes on these, so the reference cannot warn about it. */
+export const UNSAFE_IN_TRY = /\b(?:coalesce|ifnull)\(/i
