@@ -321,12 +321,33 @@ test.each([
 
 /** Each run of the first case sends the one once. Only a reduction leaves out the name of the column. */
 const PHASES = [
-  ['confirmation', { at: /CREATE TABLE \S*t0/, fromTime: 2 }],
+  ['confirmation', { at: /SELECT 'x'::INTEGER AS x/, fromTime: 2 }],
   ['reduction', { at: /SELECT 'x'::INTEGER(?! AS)/ }],
 ] as const
 
-/** The reduction ends with the server. */
-const LONGER = ['--reduce-budget', '5m']
+const ROOT = join(import.meta.dirname, '../..')
+const CONFIG = `import { defineWorkload, newScript, planFrom, send, story } from '${ROOT}/dist/src/index.js'
+const plan = () =>
+  story({
+    begin: () => {
+      const script = newScript([{ name: 'a', node: 'leader' }])
+      send(script, 'a', 'CREATE TABLE t0 (i INTEGER)')
+      return script
+    },
+    intents: [{ weight: 1, act: (script) => send(script, 'a', "SELECT 'x'::INTEGER AS x") }],
+    length: { min: 1, max: 1 },
+    full: () => false,
+    end: planFrom,
+  })
+export default { workloads: [defineWorkload({ name: 'one-error', plan })] }
+`
+
+/** Runs a fixed case, so that the test does not depend on what a generator draws. The reduction ends with the server. */
+function runOneError(place: Place, args: readonly string[]) {
+  writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
+  const run = ['run', 'one-error', '--config', 'goldeneye.config.mjs', ...SEARCH.slice(2)]
+  return start(place, [...run, '--reduce-budget', '5m', ...args]).ended
+}
 
 test.each(PHASES)(
   'a server that ends for good in the %s of another finding',
@@ -336,7 +357,7 @@ test.each(PHASES)(
   async (_, when) => {
     const place = newPlace()
     const server = await unrulyServer({ does: 'ends', lacksSqlstate: true, ...when })
-    const { code, stderr } = await goldeneye(place, [...SEARCH, ...LONGER, '--subject', server.url])
+    const { code, stderr } = await runOneError(place, ['--subject', server.url])
     expect(code, stderr).toBe(1)
     const crash = ofType(place, 'finding-closed').find(isCrash)
     expect(String(crash?.case)).toMatch(when.at)
@@ -354,13 +375,7 @@ test.each(PHASES)(
     const how = { does: 'ends', lacksSqlstate: true, backWithFile } as const
     const server = await unrulyServer({ ...how, ...when })
     const restart = [...PATIENT, '--restart', `touch ${backWithFile}`]
-    const { code, stderr } = await goldeneye(place, [
-      ...SEARCH,
-      ...LONGER,
-      ...restart,
-      '--subject',
-      server.url,
-    ])
+    const { code, stderr } = await runOneError(place, [...restart, '--subject', server.url])
     expect(code, stderr).toBe(1)
     const crash = ofType(place, 'finding-closed').find(isCrash)
     expect(crash).toMatchObject({ status: 'confirmed' })
