@@ -30,7 +30,7 @@ export function questionPlans(
     ...together(typeQuestions()),
     ...together(asked(CLAUSES).map(({ sql }) => statement(sql))),
   ]
-  const last = together(furtherValues())
+  const last = [...together(furtherValues()), ...PREPARATIONS.map(planReuse)]
   if (!has('schemas') || !hasReference) return [planOfStatements(WAYS), ...reads, ...last]
   return [
     planOfStatements(WAYS),
@@ -85,6 +85,18 @@ const WAYS: readonly Statement[] = [
 
 /** As asyncpg sends it. Nothing follows it, because a server that refuses the Flush may send the rest of its answer later. */
 const DESCRIBED = statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } })
+
+/** The message sequences with which the recorded drivers first send a named statement. */
+const PREPARATIONS = ['PBDE', 'PDSBE', 'PDHBE', 'PSBDE'] as const
+
+/** A driver that has cached the columns then sends only Bind and Execute, and expects no RowDescription. */
+function planReuse(preparation: string): Plan {
+  return planOfStatements(
+    [preparation, 'BE'].map((messages) =>
+      statement('SELECT 6 AS i', { delivery: 'prepared', wire: { messages } }),
+    ),
+  )
+}
 
 /** In a plan of their own, so that no other difference hides that they all have one SQLSTATE. */
 const ERRORS: readonly Statement[] = [
