@@ -28,6 +28,8 @@ export class Checks {
   private async askIn(session: DialectSession | undefined, checks: readonly Check[]) {
     const records: CheckRecord[] = []
     for (const check of checks) {
+      // The executor throws Interrupted before its next step.
+      if (this.how.limits.signal?.aborted) break
       const reply = session?.isIdle ? await session.send(check.statement, this.how) : undefined
       const { outcomes = [] } = reply ?? {}
       if (check.afterError && outcomes.at(-1)?.kind === 'error')
