@@ -53,7 +53,8 @@ async function insertRows(
   { moment, command, conflict }: Inserting,
 ): Promise<Change> {
   if (conflict.kind === 'fail' || table.keys.length === 0) return insertNew(table, rows, moment)
-  const { added, met } = sorted(table, rows, conflict, moment)
+  const isOrdered = !nodeOf(command.node, 'FromClause')
+  const { added, met } = sorted(table, rows, conflict, { ...moment, isOrdered })
   const changed =
     conflict.kind === 'update'
       ? await updatedRows(command, { table, met, set: conflict.set }, moment)
@@ -75,7 +76,7 @@ function sorted(
   table: Known,
   rows: readonly Row[],
   conflict: Exclude<OnConflict, { kind: 'fail' }>,
-  { nextRow }: Moment,
+  { nextRow, isOrdered }: Moment & { readonly isOrdered: boolean },
 ): { readonly added: Map<number, Row>; readonly met: Met } {
   const keys = conflict.key ? [conflict.key] : table.keys
   const present = keys.map(
@@ -88,12 +89,17 @@ function sorted(
   for (const row of rows) {
     const values = keys.map((key) => keyValue(table, key, row))
     const wanted = values.flatMap((value, at) => (value === undefined ? [] : `${at} ${value}`))
-    if (wanted.some((one) => seen.has(one)))
-      throw new NotPredicted('two of its rows have the same key')
-    for (const one of wanted) seen.add(one)
     const found = values
       .map((value, at) => (value === undefined ? undefined : present[at]?.get(value)))
       .find((number) => number !== undefined)
+    const isRepeated = wanted.some((one) => seen.has(one))
+    for (const one of wanted) seen.add(one)
+    if (isRepeated) {
+      // DO NOTHING keeps the first row of a key. With several keys, the result depends on the order in which they are checked.
+      const isDropped = found !== undefined || (isOrdered && keys.length === 1)
+      if (conflict.kind === 'nothing' && isDropped) continue
+      throw new NotPredicted('two of its rows have the same key')
+    }
     if (found === undefined) added.set(nextRow(), row)
     else met.set(found, row)
   }

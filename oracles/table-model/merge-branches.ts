@@ -16,12 +16,14 @@ export interface Branch {
   readonly set: readonly Assignment[]
 }
 
+interface Names {
+  readonly alias: string
+  readonly source: string
+  readonly sourceColumns: readonly string[] | undefined
+}
+
 /** The branches of a MERGE, whose tables have these names in the model's query. */
-export function branchesOf(
-  command: Command,
-  table: ModelTable,
-  names: { readonly alias: string; readonly source: string },
-): readonly Branch[] {
+export function branchesOf(command: Command, table: ModelTable, names: Names): readonly Branch[] {
   const clauses = nodesOf(command.node, 'MergeMatch')
   const [old, fresh] = [names.alias, names.source].map((name) => `${quoteIdentifier(name)}.${ROW}`)
   return clauses.map((item, index) => {
@@ -36,7 +38,11 @@ export function branchesOf(
       throw new NotPredicted(WITHOUT_CONDITION)
     const when = and ? `${pair} AND (${textIn(command, and)})` : pair
     const action = partOf(clause, 'MatchedClauseAction')?.children[0] as SyntaxNode
-    return { when, ...actionOf(command, table, action) }
+    return {
+      when,
+      ...(expandWholeRow(textIn(command, action), table, names) ??
+        actionOf(command, table, action)),
+    }
   })
 }
 
@@ -46,6 +52,24 @@ const WITHOUT_CONDITION = 'other branches follow one that has no condition'
 function kindOf(branch: SyntaxNode): string {
   const clause = nodeOf(branch, 'MatchedClause', 'NotMatchedClause')
   return `${clause?.rule} ${clause && nodeOf(clause, 'BySource') !== undefined}`
+}
+
+/** Expands `UPDATE` or `INSERT` with `BY NAME` or `BY POSITION`. Returns undefined for other actions. */
+function expandWholeRow(
+  action: string,
+  table: ModelTable,
+  { source, sourceColumns }: Names,
+): Pick<Branch, 'does' | 'set'> | undefined {
+  const [, verb, by] = /^(update|insert)\s+by\s+(name|position)$/.exec(action.toLowerCase()) ?? []
+  if (!verb) return undefined
+  const stored = storedColumns(table).map(({ name }) => name)
+  if (sourceColumns?.length !== stored.length)
+    throw new NotPredicted('the source of a MERGE does not list every column')
+  const set = (by === 'name' ? sourceColumns : stored).map((column, at) => ({
+    column,
+    text: `${quoteIdentifier(source)}.${sourceColumns[at]}`,
+  }))
+  return { does: verb === 'update' ? 'update' : 'insert', set }
 }
 
 function actionOf(

@@ -1,4 +1,10 @@
-import { identifierName, nodeOf, quoteIdentifier, type Row } from '../../src/building-blocks.js'
+import {
+  identifierName,
+  listIn,
+  nodeOf,
+  quoteIdentifier,
+  type Row,
+} from '../../src/building-blocks.js'
 import { type Command, NotPredicted, partOf, tableName, tablesIn, textIn } from './command.js'
 import { checkChildren, withRows } from './constraints.js'
 import { type Branch, branchesOf } from './merge-branches.js'
@@ -21,7 +27,11 @@ export async function merge(command: Command, moment: Moment): Promise<Change> {
   const table = knownTable(moment.tables, tableName(command, partOf(target, 'BaseTableName')))
   const alias = aliasIn(command, target) ?? table.name
   const source = sourceOf(command)
-  const branches = branchesOf(command, table, { alias, source: source.alias })
+  const branches = branchesOf(command, table, {
+    alias,
+    source: source.alias,
+    sourceColumns: source.columns,
+  })
   const query = queryOf(command, { table, alias, source, branches }, moment)
   return applied(table, (await ask(moment.evaluate, query)).rows, branches, moment)
 }
@@ -30,6 +40,8 @@ interface Source {
   /** A table or subquery with its alias, as the statement writes it. */
   readonly text: string
   readonly alias: string
+  /** The column names in the alias of a VALUES list. */
+  readonly columns: readonly string[] | undefined
 }
 
 function sourceOf(command: Command): Source {
@@ -42,7 +54,9 @@ function sourceOf(command: Command): Source {
   const name =
     alias &&
     command.tree.tokens.slice(alias.start, alias.end).find(({ text }) => !/^as$/i.test(text))
+  const isValues = tablesIn(command, table).length === 0
   return {
+    columns: isValues ? listIn(alias)?.children.map((one) => textIn(command, one)) : undefined,
     text: textIn(command, table),
     alias: name ? identifierName(name.text) : tableName(command, partOf(table, 'BaseTableName')),
   }
