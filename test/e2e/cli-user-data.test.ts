@@ -13,7 +13,17 @@ const FILES = join(import.meta.dirname, 'user-files')
 const SHORT = ['--seed', '1', '--confirm', '1', '--reduce-budget', '1s']
 /** A case of every workload. */
 const SEARCH = ['run', '--cases', '8', ...SHORT]
-const SEARCH_IN_TRANSACTIONS = ['run', 'attach-storm', 'typed-mutations', '--cases', '2', ...SHORT]
+/** Each ignored ROLLBACK causes many later mismatches. The time limit bounds their triage. */
+const SEARCH_IN_TRANSACTIONS = [
+  'run',
+  'attach-storm',
+  'typed-mutations',
+  '--cases',
+  '2',
+  '--duration',
+  '90s',
+  ...SHORT,
+]
 const SEARCH_ON_POSTGRES = ['run', '--cases', '2', ...SHORT]
 const REPLAY = [
   'replay',

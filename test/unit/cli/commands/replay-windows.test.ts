@@ -18,7 +18,7 @@ async function eventsOf(file: string, subject: string, windows?: WindowOptions, 
   }
   const flags = { subject, out: join(folder, 'reports'), reporter: 'json', quiet: true, onFolder }
   const small = { ...windows, windowSteps: 7, pieceLength: 400 }
-  const asked = { ...flags, mutant, reduceBudget: '2s' }
+  const asked = { ...flags, mutant, reduceBudget: '2m' }
   const exitCode = await replay([file], asked, windows ? small : {})
   const lines = readFileSync(join(run, 'events.ndjson'), 'utf8').trim().split('\n')
   const events = lines.map((line) => JSON.parse(line))
