@@ -32,7 +32,7 @@ export async function scanFolder(
       )
     else {
       const skipReason = migrations
-        ? 'is not an SQL migration to apply'
+        ? 'is in a migration folder but not named like its migrations; name the file to run it'
         : explainCompanion(name, names)
       entries.push(...(skipReason ? [{ path, skipReason }] : await scanFile(path)))
     }

@@ -182,7 +182,7 @@ export class ScriptReader {
   /** Reads the next token. False if more text may change what it is. */
   private token(source: Source): boolean {
     if (this.skipDecoration(source)) return true
-    const token = tokenAt(source.text, source.at)
+    const token = this.transcript.readToken(source.text, source.at)
     if (token.kind === 'comment' && this.sections.isMarker(token.text)) {
       this.endStatement(source)
       this.sections.follow(token.text)
@@ -426,7 +426,7 @@ export class ScriptReader {
     const { place = this.placeAt(source, source.at), because, semicolons } = buffer
     const sql = bound ? withValues(buffer.sql, bound) : buffer.sql
     this.sections.followStatement(sql)
-    const reason = this.explainSkip() ?? because
+    const reason = this.explainSkip() ?? this.transcript.explainSkip(sql) ?? because
     const manner: Manner = bound ? { ...how, delivery: 'extended' } : how
     this.buffer = emptyBuffer()
     this.bound = undefined

@@ -1,4 +1,4 @@
-import { isSignificant, tokenAt } from '../../../sql/lexer.js'
+import { isSignificant, type Token, tokenAt } from '../../../sql/lexer.js'
 
 const KEYWORDS =
   `abort alter analyze attach begin call checkpoint comment commit copy create deallocate declare delete desc
@@ -100,6 +100,29 @@ export class Transcript {
     const following = text.slice(at + line.length, at + line.length + LOOKAHEAD_LENGTH)
     this.expectsOutput = this.isOutput(line, following)
     return this.expectsOutput ? { kind: 'output', length: line.length } : undefined
+  }
+
+  /** Reads a token. The quote in psql's prompt `shop'# ` does not end a string. */
+  readToken(text: string, at: number): Token {
+    let last = tokenAt(text, at)
+    if (this.prompt === undefined) return last
+    const quotePrompt = `\n${this.prompt.split('=')[0]}'`
+    let end = at + last.text.length
+    while (
+      last.kind === 'string' &&
+      last.text.endsWith(quotePrompt) &&
+      /^[*!?]?[#>] /.test(text.slice(end, end + 3))
+    ) {
+      last = tokenAt(text, end - 1)
+      end += last.text.length - 1
+    }
+    return { ...last, start: at, text: text.slice(at, end) }
+  }
+
+  /** Why the shell did not run this input, or undefined if it did. */
+  explainSkip(sql: string): string | undefined {
+    const isCancelled = this.prompt !== undefined && /\^C[ \r]*\n\s*$/.test(sql)
+    return isCancelled ? 'was cancelled with Ctrl+C' : undefined
   }
 
   /** Removes continuation prompts from a string literal of several lines. */
