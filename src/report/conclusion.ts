@@ -188,6 +188,12 @@ function howToCreateFirst(files: readonly string[]): string {
   return 'have the file create what its statements need; -- @expect catalog, above a statement, says that it shall fail so'
 }
 
+function hasOnlyTransactionControl({ input }: ConclusionFacts): boolean {
+  if (!input || input.transactionControl === 0) return false
+  const verified = input.compared + input.failedAsExpected
+  return verified === input.transactionControl && verified < input.statements
+}
+
 function whyNothingJudged(evidence: ConclusionFacts) {
   const { totals, workloads, oracles, notRun, failures, skipped, incidents = [] } = evidence
   if (workloads.every(({ workload }) => isQuestion(workload))) {
@@ -221,6 +227,11 @@ function whyNothingJudged(evidence: ConclusionFacts) {
         ? 'what was sent shows known differences only; --no-known reports them again'
         : 'look into index.html for the answers; is it the right endpoint?'
     return { reason: `no statement was executed${onBoth(evidence, ' on both sides')}`, next }
+  }
+  if (hasOnlyTransactionControl(evidence)) {
+    const next =
+      'see below why the others failed or were skipped; the input must create the tables that it uses'
+    return { reason: 'only statements that begin or end a transaction were compared', next }
   }
   const unconnected = whyHardlyConnected(evidence)
   if (unconnected) return unconnected

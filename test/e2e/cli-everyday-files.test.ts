@@ -50,3 +50,20 @@ test('reduce shows the statement that fails on both sides', async () => {
   expect(stderr).toMatch(/typo\.sql:2: Binder Error: .*"pnod"/)
   expect(code).toBe(3)
 })
+
+test.each(['GRANT ALL ON ponds TO ada', 'SELECT * FROM ponds'])(
+  'BEGIN and COMMIT around `%s` are no evidence',
+  async (sql) => {
+    const { code, stdout } = await replay({ 'a.sql': `BEGIN;\n${sql};\nCOMMIT;\n` })
+    expect(stdout).toContain('only statements that begin or end a transaction were compared')
+    expect(code).toBe(3)
+  },
+)
+
+test('a pasted psql session may have a multiline string and cancelled input', async () => {
+  const session =
+    "shop=# select 'x\nshop'# y\nshop'# z';\nshop=# select * from tt^C\nshop=# select 2;\n"
+  const { code, stdout } = await replay({ 'session.txt': session })
+  expect(stdout).toContain('3 statements: 2 compared, 1 skipped')
+  expect(code).toBe(0)
+})

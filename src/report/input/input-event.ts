@@ -19,6 +19,8 @@ export const inputAccounted = z.object({
   type: z.literal('input-accounted'),
   found: count,
   groups: z.array(inputGroup),
+  /** The compared statements that only begin or end a transaction. */
+  transactionControl: count.optional(),
   /** The first statement that failed on both sides although the input does not expect it. */
   firstFailure: inputFailure.optional(),
 })

@@ -24,6 +24,7 @@ export function summarizeInput(accounts: readonly InputAccount[]) {
   return {
     statements: sum(accounts, ({ found }) => found),
     compared: countOf('compared'),
+    transactionControl: sum(accounts, ({ transactionControl = 0 }) => transactionControl),
     failedAsExpected: countOf('failed-as-expected'),
     failedOnBoth: countOf('failed'),
     skipped: countOf('skipped'),

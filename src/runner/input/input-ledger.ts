@@ -15,14 +15,18 @@ import { NOT_REACHED, type StepResult, type StepResults } from './step-results.j
 
 const GROUPS_MAX = 1_000
 const SQL_LENGTH_MAX = 80
+const TRANSACTION_CONTROL = /^\s*(?:begin|start|commit|end|rollback|abort)\b[\w\s,]*;?$/i
 
 /** Gives each statement of one input exactly one result. Its memory is bounded, whatever the size of the input. */
 export class InputLedger {
   private readonly groups = new Map<string, InputGroup>()
   private statements = 0
+  private transactionControl = 0
   private firstFailure: InputFailure | undefined
   /** The last statement, which may have more steps. */
-  private open: { readonly source: SourceStatement; result: StepResult } | undefined
+  private open:
+    | { readonly source: SourceStatement; result: StepResult; isControl: boolean }
+    | undefined
 
   constructor(private readonly name: string) {}
 
@@ -40,7 +44,8 @@ export class InputLedger {
         error: result.reason,
       }
     if (this.open?.source !== source) this.closeStatement()
-    this.open ??= { source, result }
+    this.open ??= { source, result, isControl: true }
+    this.open.isControl &&= TRANSACTION_CONTROL.test(sql)
     const rank = ({ status }: StepResult) => INPUT_STATUSES.indexOf(status)
     if (rank(result) > rank(this.open.result)) this.open.result = result
   }
@@ -60,11 +65,13 @@ export class InputLedger {
       type: 'input-accounted',
       found,
       groups: [...this.groups.values()],
+      transactionControl: this.transactionControl,
       firstFailure: this.firstFailure,
     }
   }
 
   private closeStatement(): void {
+    if (this.open?.isControl && this.open.result.status === 'compared') this.transactionControl += 1
     if (this.open)
       this.add({ ...this.open.result, unit: 'statement', count: 1 }, [this.open.source])
     this.open = undefined
