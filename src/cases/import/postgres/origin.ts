@@ -2,6 +2,8 @@
 export interface Origin {
   /** Whether the input was written for PostgreSQL. Otherwise, SQL that is valid in both dialects has DuckDB's meaning. */
   readonly isPostgres: boolean
+  /** A script for either dialect keeps its names as written, because stored reduction journals are keyed by its SQL. */
+  readonly isScript?: boolean
   /** Lower-case names of the tables that the input alters. DuckDB cannot alter a table that a foreign key references. */
   readonly alteredTables?: ReadonlySet<string>
 }

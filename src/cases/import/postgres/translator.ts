@@ -116,7 +116,7 @@ export class Translator {
     if (unsupported) return [unsupported]
     if (this.origin.isPostgres && writesRandomRows(source.tree))
       return ['stores a random value in each row, so the sides would differ']
-    quoteNames(source, this.origin.isPostgres)
+    if (this.origin.isPostgres || !this.origin.isScript) quoteNames(source, this.origin.isPostgres)
     editExpressions(source, types)
     if (this.origin.isPostgres) keepPostgresSemantics(source, tables)
     if (meansBytes(source, tables)) editBytes(source)

@@ -35,7 +35,7 @@ export class ScriptSteps {
     this.choice = choice ?? new DatabaseChoice(path, asked)
     this.isCounted = choice !== undefined
     this.script = new ScriptReader({ path, head }, this.plan, this.skips)
-    this.translator = new Translator(detectOrigin(head))
+    this.translator = new Translator({ ...detectOrigin(head), isScript: true })
   }
 
   /** Continues with another file, in the same session and with the same tables. */
