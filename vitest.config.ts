@@ -22,7 +22,8 @@ export default defineConfig({
     globalSetup: 'test/compile-first.ts',
     setupFiles: 'test/property-seed.ts',
     pool: 'forks',
-    maxWorkers: 2,
+    // The long tests often wait for servers, so a third worker keeps two cores busy.
+    maxWorkers: process.env.ALL_TESTS ? 3 : 2,
     // Files share the modules that a worker has loaded: loading them takes longer than most tests.
     isolate: false,
     // Caches transformed modules in node_modules, so that rerunning one file starts quickly.

@@ -291,7 +291,13 @@ test('after SIGINT during a restart, replay does not end the server again', {
 test('reduce makes a crash smaller with --restart', { timeout: 900_000 }, async () => {
   const place = newPlace()
   const { args } = await restartedAt42(place)
-  const { code, stdout } = await goldeneye(place, ['reduce', 'a.sql', ...args, ...LONGER])
+  const { code, stdout } = await goldeneye(place, [
+    'reduce',
+    'a.sql',
+    ...args,
+    '--reduce-budget',
+    '5m',
+  ])
   expect(code).toBe(1)
   expect(stdout).toContain('+ 42')
   expect(stdout).not.toContain('CREATE TABLE')

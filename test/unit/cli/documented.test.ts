@@ -28,9 +28,9 @@ function unknownIn(line: string): readonly string[] {
 
 test.each(PAGES)('%s has only commands and flags that there are', (page) => {
   const text = readFileSync(join(ROOT, page), 'utf8')
-  const lines = [...text.matchAll(/\bnpx --no-install goldeneye ([a-z][^`\n]*)/g)].map(
-    ([, line = '']) => line,
-  )
+  const lines = [
+    ...text.matchAll(/\bnpx --no-install goldeneye ([a-z](?:(?! \| npx)[^`\n])*)/g),
+  ].map(([, line = '']) => line)
   expect(lines.flatMap(unknownIn)).toEqual([])
 })
 
