@@ -114,7 +114,7 @@ export const PLACES: ReadonlyMap<string, Place> = new Map<string, Place>([
   ['like-ignores-case', { workload: 'queries', index: 3, steps: 14 }],
   ['greater-includes-equal', { workload: 'queries', index: 0, steps: 8 }],
   ['null-test-as-comparison', { workload: 'ducklake-metadata', index: 0 }],
-  ['integer-division-keeps-fraction', { workload: 'queries', index: 13, steps: 55 }],
+  ['integer-division-keeps-fraction', { workload: 'queries', index: 3, steps: 27 }],
   ['similar-to-as-like', { workload: 'queries', index: 18, steps: 20 }],
   ['limit-one-too-few', { workload: 'queries', index: 1, steps: 22 }],
   ['count-includes-null', { workload: 'queries', index: 6, steps: 13 }],
