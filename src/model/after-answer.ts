@@ -1,10 +1,13 @@
 import { type Plan, statementAt } from './plan.js'
 import { statement } from './statement.js'
 
-/** The name of the session for a statement of goldeneye's own that is appended to a case. */
+/** The session name for statements that goldeneye itself appends to a case. */
 export const OWN_SESSION = 'goldeneye'
 
-/** A server may end a moment after an answer. This statement is sent after a pause, so it is always the one that finds it gone. */
+/**
+ * A server may crash shortly after it responds. This statement is sent after a pause, so that such
+ * a crash always shows up at this step.
+ */
 export const LIVENESS_CHECK = "SELECT 'alive after half a second'"
 export const LIVENESS_PAUSE_MS = 500
 
@@ -12,7 +15,10 @@ export function isLivenessCheck(plan: Plan, stepIndex: number | undefined): bool
   return statementAt(plan, stepIndex)?.sql === LIVENESS_CHECK
 }
 
-/** The first steps of a plan, and the liveness check in the session of their last statement. Undefined if they have none. */
+/**
+ * Returns the first `stepCount` steps, followed by the liveness check in the session of their last
+ * statement. Undefined if those steps contain no statement, or if the plan has concurrent clients.
+ */
 export function withLivenessCheck(plan: Plan, stepCount: number): Plan | undefined {
   const last = plan.steps[statementBefore(plan, stepCount) ?? -1]
   if (!last || plan.clients) return undefined
@@ -21,7 +27,10 @@ export function withLivenessCheck(plan: Plan, stepCount: number): Plan | undefin
   return { ...plan, steps: [...plan.steps.slice(0, stepCount), check] }
 }
 
-/** If goldeneye has appended this step, the index of the statement before it, which is blamed for a crash. */
+/**
+ * For a step that goldeneye appended, returns the index of the preceding statement, which is blamed
+ * for a crash.
+ */
 export function answeredBefore(plan: Plan, stepIndex = -1): number | undefined {
   const isOwn = isLivenessCheck(plan, stepIndex) || plan.steps[stepIndex]?.session === OWN_SESSION
   return isOwn ? statementBefore(plan, stepIndex) : undefined

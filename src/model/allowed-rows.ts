@@ -1,24 +1,33 @@
 import type { Column, Row } from './outcome.js'
 
-/** Other right answers to a query that does not determine one, as the reference told directly after it. */
+/**
+ * The other valid results of a query whose result is not unique. They are read from the reference
+ * right after the query.
+ */
 export interface AllowedRows {
-  /** Parts of the answer that a LIMIT, OFFSET or DISTINCT ON takes from more rows than it returns. */
+  /** The row ranges that LIMIT, OFFSET or DISTINCT ON picks from a larger set of candidates. */
   readonly parts?: readonly AllowedPart[]
   readonly values?: AllowedValues
 }
 
-/** Rows `from` (inclusive) to `to` (exclusive) of the answer are some of `rows`, each at most as often as it is there. */
+/**
+ * Result rows `from` (inclusive) to `to` (exclusive) must come from `rows`. Each entry of `rows`
+ * may be used once.
+ */
 export interface AllowedPart {
   readonly from: number
   readonly to: number
   readonly rows: readonly Row[]
 }
 
-/** The answer again, where the cells of some columns are lists of the values that may stand there. */
+/** A copy of the result in which each cell of the columns in `lists` holds a list of its valid values. */
 export interface AllowedValues {
   readonly columns: readonly Column[]
   readonly rows: readonly Row[]
   readonly lists: readonly number[]
-  /** Those of them that number the rows: whichever row has which number, the numbers of the whole answer are the same. */
+  /**
+   * The subset of `lists` that numbers rows. Rows may swap their numbers, but the result as a whole
+   * must have the same ones.
+   */
   readonly numbering: readonly number[]
 }

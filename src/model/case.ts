@@ -1,23 +1,26 @@
 import type { Known } from './known.js'
 import type { CaseId, Plan } from './plan.js'
 
-/** A replayable file: its origin, what it shows, and the plan. `src/cases/case-file.ts` defines the text format. */
+/**
+ * A replayable test case: a plan, and a header with its origin and finding.
+ * `src/cases/case-file.ts` defines the text format.
+ */
 export interface Case {
   readonly header: CaseHeader
   readonly plan: Plan
 }
 
 export interface CaseHeader {
-  /** The finding that this case shows, `GE-` and eight hexadecimal digits. */
+  /** The id of the finding that this case reproduces: `GE-` and eight hexadecimal digits. */
   readonly finding?: string
   readonly oracle?: string
   readonly kind?: string
   readonly from?: CaseId
-  /** The case does not differ every time. It agrees only if it does so in this many runs. */
+  /** Set for a flaky case. It passes only if both sides agree in this many runs. */
   readonly repeat?: number
-  /** Set in cases under corpus/known: the difference that this case shows is accepted. */
+  /** Set for cases in corpus/known, which reproduce an accepted difference. */
   readonly known?: Known
 }
 
-/** The file that marks a folder as a suite of `goldeneye check`. */
+/** The file that marks a folder as a `goldeneye check` suite. */
 export const SUITE_MANIFEST = 'goldeneye-suite.json'

@@ -2,26 +2,38 @@ import type { NodeAction } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
 import type { Statement } from './statement.js'
 
-/** What a client does next. It continues when it gets the reply. Those to `wait`, `reopen`, `close` and `note` have no content. */
+/**
+ * A client's next action. The client resumes with the reply, which is empty for `wait`, `reopen`,
+ * `close` and `note`.
+ */
 export type Request =
   | { readonly kind: 'send'; readonly statement: Statement }
   | { readonly kind: 'wait'; readonly ms: number }
-  /** The connection is closed, and a new one is opened to the same node. */
+  /** Closes the connection and opens a new one to the same node. */
   | { readonly kind: 'reopen' }
-  /** Only for a program that `connects`: one attempt to open a connection. The reply says whether it succeeded. */
+  /** Makes one connection attempt, and replies whether it succeeded. Only for programs with `connects`. */
   | { readonly kind: 'open' }
   | { readonly kind: 'close' }
-  /** What the processes that goldeneye has started use. The reply has a row for each resource: name and number. */
+  /**
+   * Measures the server processes that goldeneye started. The reply has one row per resource: name
+   * and amount.
+   */
   | { readonly kind: 'usage' }
-  /** The nodes whose faults this program may cause. The reply has a row for each: its name, and `leader` or `follower`. */
+  /**
+   * Lists the nodes on which faults may be injected. The reply has one row per node: its name, and
+   * `leader` or `follower`.
+   */
   | { readonly kind: 'nodes' }
-  /** The reply is an error where it could not be done. */
+  /** Performs an action on a node. The reply is an error if the action fails. */
   | { readonly kind: 'act'; readonly action: NodeAction; readonly node: string }
-  /** Undoes all faults, and waits until the cluster is healthy. The reply is an error where it does not become so. */
+  /**
+   * Undoes all faults and waits until the cluster is healthy. The reply is an error if it does not
+   * recover.
+   */
   | { readonly kind: 'repair' }
-  /** Ends the connection of every client that waits for an answer, without a word to the endpoint. */
+  /** Drops the connection of every client that is waiting for a response, without notifying the endpoint. */
   | { readonly kind: 'cut' }
-  /** Waits for `count` more writes of the other clients. The reply is an error where they do not come. */
+  /** Waits until the other clients have made `count` more writes. The reply is an error if they don't. */
   | { readonly kind: 'until'; readonly writes: 'sent' | 'acknowledged'; readonly count: number }
   | { readonly kind: 'note'; readonly note: Note }
 
@@ -30,21 +42,30 @@ export type Client = Generator<Request, void, Reply>
 
 export interface Committed {
   readonly position: number
-  /** Null for a commit that was not made by one of goldeneye's clients. */
+  /** Null if the commit was not made by one of goldeneye's clients. */
   readonly key: string | null
 }
 
-/** How an attempt ended, as far as its client knows. `unknown`: COMMIT was sent and not answered. */
+/** How an attempt ended, as seen by its client. `unknown` means that COMMIT was sent but got no response. */
 export type AttemptEnd = 'committed' | 'failed' | 'rolled-back' | 'unknown'
 
-/** What a client waits for that opens a connection. For a statement it is the statement's kind. */
+/**
+ * The label for time spent waiting to connect. Waits for a statement are labeled with the
+ * statement's kind.
+ */
 export const CONNECT = 'connect'
 
-/** What a client reports for oracles. An attempt is one transaction: it begins, reads, may write, and ends. */
+/**
+ * An annotation that a client records for oracles. An attempt is one transaction: it begins, reads,
+ * may write, and ends.
+ */
 export type Note =
   | { readonly kind: 'begin'; readonly attempt: number }
   | { readonly kind: 'read'; readonly position: number }
-  /** The statements that follow write this position, and the last one of the attempt commits it. */
+  /**
+   * The following statements write this position in the commit order. The attempt's last statement
+   * commits it.
+   */
   | {
       readonly kind: 'write'
       readonly position: number
@@ -52,34 +73,50 @@ export type Note =
       readonly what: string
     }
   | { readonly kind: 'end'; readonly as: AttemptEnd }
-  /** All commits in the endpoint's own order, as one node reports them. */
+  /** All commits in the endpoint's commit order, as reported by one node. */
   | { readonly kind: 'order'; readonly commits: readonly Committed[] }
-  /** What the next statement asks. `row`: the only right answer; without it, the oracle knows it by the name. */
+  /**
+   * Names what the next statement checks. `row` is the only correct result. Without it, the oracle
+   * derives the result from the name.
+   */
   | {
       readonly kind: 'asks'
       readonly about: string
       readonly row?: readonly (string | null)[]
     }
-  /** What the statements of the next request write, in their order, so that an oracle can account for each of them. */
+  /**
+   * The expected writes of the next request's statements, in order, so that an oracle can account
+   * for each one.
+   */
   | { readonly kind: 'writes'; readonly writes: readonly ExpectedWrite[] }
-  /** What the next statement does in its transaction, so that an oracle can judge all transactions together. */
+  /**
+   * The role of the next statement in its transaction, so that an oracle can check all transactions
+   * together.
+   */
   | { readonly kind: 'transacts'; readonly does: TransactionStep }
-  /** How much there is of something that has to return to this level. Less than `noise` more of it means nothing. */
+  /** A measurement of a resource that must return to its baseline. Growth below `noise` is ignored. */
   | {
       readonly kind: 'level'
       readonly what: string
       readonly value: number
       readonly noise: number
     }
-  /** Which node takes writes; undefined while there is none. */
+  /** The current leader, or undefined while there is none. */
   | { readonly kind: 'leader'; readonly node: string | undefined }
-  /** An event that the report counts: `gave up`, because `inserted_into_table met dropped_table`. */
+  /**
+   * An event that the report counts. Example: `what` is `gave up`, and `because` is
+   * `inserted_into_table met dropped_table`.
+   */
   | { readonly kind: 'fact'; readonly what: string; readonly because: string }
 
 /**
- * What one statement of a client must do, whatever others write at the same time. `changes`: rows that no other client
- * writes; with `returns` it gives the key and the value of each. `violates`: nothing, because one of its rows violates a
- * constraint; the rows have these keys. `counts`: it adds 1 to a number that all clients write, and returns it.
+ * The required effect of one client statement, regardless of concurrent writes.
+ *
+ * - `changes`: changes rows that no other client writes. With `returns`, it also returns each
+ * row's key and value.
+ * - `violates`: changes nothing, because one of its rows violates a constraint. `keys` lists
+ * the keys of all its rows.
+ * - `counts`: increments a counter that all clients share, and returns the new value.
  */
 export type ExpectedWrite =
   | {
@@ -91,10 +128,15 @@ export type ExpectedWrite =
   | { readonly kind: 'counts'; readonly counter: string }
 
 /**
- * What one statement of a transaction does. The rows of every table begin with a key and its value, which is 0 at first.
- * `read`: the last column of all rows adds up to `total`, if there is one. `append`: to a list in a text, whose elements
- * are between commas. `write`: in place of the value. No number is written twice, and none is much larger than how many
- * there are. `end`: COMMIT or ROLLBACK.
+ * The role of one statement in a transaction. In every table, a row starts with a key and a
+ * value, which is initially 0.
+ *
+ * - `read`: reads rows. If `total` is set, their last column must add up to it.
+ * - `append`: appends the value to a comma-separated list.
+ * - `write`: overwrites the value.
+ * - `end`: COMMIT or ROLLBACK.
+ *
+ * Written values are unique and dense: none is much larger than the number of writes.
  */
 export type TransactionStep =
   | { readonly kind: 'begin' | 'end' }
@@ -106,14 +148,17 @@ export type TransactionStep =
       readonly value: number
     }
 
-/** The value of a row before and after a write; null where there is no row. */
+/** A row's value before and after a write. Null means that the row does not exist. */
 export interface RowChange {
   readonly key: string
   readonly before: string | null
   readonly after: string | null
 }
 
-/** A recorded event of a client; events are in the order of time. Times are nanoseconds of one monotonic clock. */
+/**
+ * A recorded client event. Events are in chronological order, with times in nanoseconds from one
+ * monotonic clock.
+ */
 export type ClientEvent =
   | (ClientStatement & { readonly kind: 'statement' })
   | (ConnectionAttempt & { readonly kind: 'connection' })
@@ -127,14 +172,14 @@ export type ClientEvent =
 
 export interface ClientStatement extends Reply {
   readonly session: string
-  /** Where the session was connected, as far as that is known. */
+  /** The node that the session was connected to, if known. */
   readonly node?: string
   readonly statement: Statement
   readonly invokedNs: bigint
   readonly completedNs: bigint
 }
 
-/** A client's attempt to open a connection: `done`, or why there is none. */
+/** A client's attempt to connect. The outcome is `done` or the failure. */
 export interface ConnectionAttempt {
   readonly session: string
   readonly invokedNs: bigint
@@ -142,27 +187,30 @@ export interface ConnectionAttempt {
   readonly outcome: Outcome
 }
 
-/** What was done to a node, or to the connections of clients. */
+/** A fault or repair that was applied to a node or to client connections. */
 export interface FaultEvent {
   readonly session: string
   readonly action: NodeAction | 'cut' | 'repair'
-  /** Undefined where it was not about a single node. */
+  /** Undefined if the action did not target a single node. */
   readonly node: string | undefined
   readonly invokedNs: bigint
   readonly completedNs: bigint
   readonly outcome: Outcome
 }
 
-/** How busy goldeneye was meanwhile, so that its own slowness is not taken for the target's. */
+/** The load on goldeneye's own process, recorded so that its slowness is not blamed on the target. */
 export interface OwnLoad {
-  /** Each time that goldeneye could do nothing else for a while: when that ended, and how long it was. */
+  /** The periods in which goldeneye's event loop was blocked: end time and duration. */
   readonly pauses: readonly { readonly endedNs: bigint; readonly ms: number }[]
   readonly memoryBytesMax: number
 }
 
-/** What the clients did that ran at the same time, also where that was cut short, and how busy goldeneye was. */
+/**
+ * The events of one group of concurrent clients, even if it was cut short, and goldeneye's load
+ * meanwhile.
+ */
 export interface ClientGroup {
-  /** The clients began after this number of steps of the plan. */
+  /** The number of plan steps that ran before the clients started. */
   readonly at: number
   readonly events: readonly ClientEvent[]
   readonly ownLoad: OwnLoad
@@ -176,11 +224,14 @@ export interface ClientCall {
   readonly share: <T>(make: () => T) => T
 }
 
-/** A kind of client. Plans refer to it by its name. */
+/** A type of client. Plans refer to it by name. */
 export interface Program {
   readonly name: string
   readonly summary: string
-  /** Its clients connect by themselves: none is connected at first, and they report lost connections. */
+  /**
+   * The clients manage their own connections: they start disconnected, and report lost connections
+   * themselves.
+   */
   readonly connects?: true
   /** Throws UsageError for invalid arguments. */
   readonly start: (call: ClientCall) => Client

@@ -1,7 +1,7 @@
-/** What is longer than this is no word, but for example a path, and is cut in the middle. */
+/** A longer token, such as a path, is not treated as a word and may be cut in the middle. */
 const WORD_LENGTH_MAX = 40
 
-/** Shortens a text to at most `max` characters, between two words, with `…` at its end. */
+/** Truncates a text to at most `max` characters, at a word boundary if possible, and ends it with `…`. */
 export function clip(text: string, max: number): string {
   if (text.length <= max) return text
   const characters = Array.from(text.slice(0, 2 * max + 1))
@@ -18,19 +18,25 @@ export function clipLine(text: string, max: number): string {
   return clip(text.replaceAll(/\s+/g, ' ').trim(), max)
 }
 
-/** The first line of an error message. DuckDB's further lines list candidates and mark the place with a caret. */
+/**
+ * Returns the first line of an error message. DuckDB's later lines list candidates and mark the
+ * position with a caret.
+ */
 export function firstLine(text: string): string {
   return text.trimStart().split('\n', 1)[0] ?? ''
 }
 
-/** A part of a text from one UTF-16 unit to another, without half of a character at either end. */
+/** Slices a text by UTF-16 offsets, and drops half of a surrogate pair at either end. */
 export function partOf(text: string, from: number, to: number): string {
   return text.slice(from, to).replaceAll(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '')
 }
 
 const BEFORE_CHANGE = 10
 
-/** Of two texts, at most `max` characters each from shortly before the first one that differs. `same` counts those before it. */
+/**
+ * Returns up to `max` characters of each text, starting shortly before their first difference.
+ * `same` is the length of the common prefix.
+ */
 export function aroundChange(left: string, right: string, max: number) {
   let at = 0
   while (at < left.length && left[at] === right[at]) at += 1

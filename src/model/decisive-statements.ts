@@ -4,12 +4,15 @@ import type { Statement } from './statement.js'
 const CHANGES = /(?:^|;)\s*(?:insert|update|delete|merge|copy|create|alter|drop)\b/i
 const COMMITS = /(?:^|;)\s*(?:commit|end)\b/i
 
-/** Follows sessions, to know which statements make changes durable: COMMIT after a change, or a change outside of a transaction. */
+/**
+ * Tracks sessions to identify the statements that make changes durable: a COMMIT after a write, or
+ * a write outside a transaction.
+ */
 export class DecisiveStatements {
-  /** The sessions in a transaction, and whether it has changed anything. */
+  /** Maps each session with an open transaction to whether that transaction has written anything. */
   private readonly open = new Map<string, boolean>()
 
-  /** Asked before the statement is answered. */
+  /** Whether the statement makes changes durable. Call this before `answered`. */
   has(session: string, { sql }: Statement): boolean {
     const hasChanged = this.open.get(session)
     return hasChanged === undefined ? CHANGES.test(sql) : hasChanged && COMMITS.test(sql)

@@ -1,4 +1,7 @@
-/** DuckDB's types of exceptions. `crash`: a process died. `not-sent`: it could change what is not the case's own. */
+/**
+ * DuckDB's exception types, plus `crash` (a process died) and `not-sent` (blocked, because the
+ * statement could change objects outside the case).
+ */
 export const ERROR_CLASSES = [
   'parser',
   'binder',
@@ -22,7 +25,7 @@ export const ERROR_CLASSES = [
 
 export type ErrorClass = (typeof ERROR_CLASSES)[number]
 
-/** SQLSTATEs of a commit that lost a race against another one: a duplicate key, and a serialization failure. */
+/** The SQLSTATEs of a commit that lost a race: duplicate key and serialization failure. */
 export const RACE_SQLSTATES: ReadonlySet<string | undefined> = new Set(['23505', '40001'])
 
 /** A DuckLake client retries a commit if the lower-cased error message contains one of these. */

@@ -1,9 +1,12 @@
 import { clip } from './clip.js'
 
-/** A message may repeat a word of a file, and a word may be a megabyte. */
+/** Messages are truncated because they may quote a token from an input file, which can be megabytes long. */
 const MESSAGE_LENGTH_MAX = 1_500
 
-/** A mistake of the user: one sentence and what to do next. The command ends with exit code 2 and no stack trace. */
+/**
+ * A user error, with a one-sentence message and a hint on what to do. The command exits with code 2
+ * and prints no stack trace.
+ */
 export class UsageError extends Error {
   override readonly name = 'UsageError'
   constructor(
@@ -14,10 +17,10 @@ export class UsageError extends Error {
   }
 }
 
-/** A target that cannot be used any more in this run. The command ends with exit code 3. */
+/** A target is unusable for the rest of the run. The command exits with code 3. */
 export class TargetLost extends Error {
   override readonly name = 'TargetLost'
-  /** Without a full stop, because a report continues the sentence. */
+  /** Has no final period, because reports embed it in a longer sentence. */
   readonly reason: string
   constructor(
     readonly target: string,
@@ -41,7 +44,7 @@ export class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure'
 }
 
-/** Throws AssertionFailure where a condition does not hold that goldeneye's own code guarantees. */
+/** Checks an internal invariant. Throws AssertionFailure if it does not hold. */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionFailure(message)
 }

@@ -1,6 +1,9 @@
 import type { MismatchKind } from './verdict.js'
 
-/** What a client suffers, the gravest first: lost rows, wrong values, no answer, wrong errors, details, spelling. */
+/**
+ * Mismatch kinds by their impact on a client, most severe first: lost rows, wrong values, no
+ * response, wrong errors, protocol details, types.
+ */
 const CLASSES: readonly (readonly MismatchKind[])[] = [
   ['lost-commit', 'double-commit', 'stray-commit', 'state', 'invariant', 'nodes', 'stale-read'],
   ['row-count', 'value', 'order', 'affected-rows'],
@@ -10,21 +13,27 @@ const CLASSES: readonly (readonly MismatchKind[])[] = [
   ['type'],
 ]
 
-/** 0 for the gravest kinds of mismatch. A kind that is not known, from another version, comes last. */
+/**
+ * Returns 0 for the most severe kinds of mismatch. An unknown kind, from another goldeneye version,
+ * ranks last.
+ */
 export function gravityOf(kind: string): number {
   const at = CLASSES.findIndex((kinds) => kinds.some((one) => one === kind))
   return at < 0 ? CLASSES.length : at
 }
 
-/** The gravity of its kind. The tag that `commit-protocol` judges tells a client that rows are committed which are lost. */
+/**
+ * Like `severityRank`, except that a wrong tag found by `commit-protocol` ranks as a lost commit:
+ * it tells the client that lost rows were committed.
+ */
 export function gravityIn(oracle: string, kind: string): number {
   return gravityOf(oracle === 'commit-protocol' && kind === 'tag' ? 'lost-commit' : kind)
 }
 
-/** Whether rows are lost, or their values, their number or their order is wrong. */
+/** Whether the mismatch is about data: lost rows, or wrong values, row counts or order. */
 export function isOfRows(kind: string): boolean {
   return gravityOf(kind) <= gravityOf('value')
 }
 
-/** From this class on, a difference may be left when a run is over. */
+/** Mismatches of this rank or a less severe one may still be waiting for triage when a run ends. */
 export const MAY_WAIT = 3

@@ -1,4 +1,4 @@
-/** The entries of each key, in the order in which the keys come first. */
+/** Groups items by key. Keys are in order of first appearance. */
 export function groupBy<T, K>(
   all: readonly T[],
   keyOf: (one: T) => K,

@@ -8,31 +8,37 @@ import type { ServerReport } from './server-report.js'
 import type { StateReport, StateUnavailable } from './state.js'
 import type { TargetFacts } from './target.js'
 
-/** The recorded execution of one step. Times are nanoseconds of one monotonic clock of goldeneye's process. */
+/** The recorded execution of one step. Times are in nanoseconds from goldeneye's monotonic clock. */
 export interface StepRecord extends Reply {
   readonly stepIndex: number
   readonly session: string
   readonly invokedNs: bigint
   readonly completedNs: bigint
-  /** This query lost its connection, and the session went on with a new one. It had no state to lose. */
+  /**
+   * The query lost its connection, and the session reconnected and continued because it had no
+   * state to lose.
+   */
   readonly isReopened?: boolean
-  /** Only of the reference, where the statement's answer is one of several right ones. */
+  /** Set on the reference only, if the statement has more than one valid result. */
   readonly allowed?: AllowedRows
-  /** What the server has reported of itself meanwhile; undefined where its log is not followed. */
+  /** The problems that the server logged during this step. Undefined if its log is not monitored. */
   readonly reports?: readonly ServerReport[]
 }
 
-/** The recorded invocations and outcomes of one plan on one target, in step order, and its state at the end. */
+/**
+ * The recorded execution of one plan on one target: the outcome of each step, in order, and the
+ * final state.
+ */
 export interface History {
   readonly target: TargetFacts
   readonly records: readonly StepRecord[]
-  /** One report for each node; empty where the state was not read. */
+  /** One report per node. Empty if the state was not read. */
   readonly state: readonly (StateReport | StateUnavailable)[]
   readonly clients?: readonly (readonly ClientEvent[])[]
-  /** How busy goldeneye was while each of these groups ran. */
+  /** goldeneye's own load while each group in `clients` ran. */
   readonly ownLoads?: readonly OwnLoad[]
   readonly checks?: readonly CheckRecord[]
-  /** What oracles have computed from the history for their own use, by the oracle's name. */
+  /** The results that oracles predicted from this history, by oracle name. */
   readonly predictions?: ReadonlyMap<string, readonly Prediction[]>
 }
 
@@ -40,30 +46,36 @@ export interface Evidence {
   readonly plan: Plan
   readonly reference: History
   readonly subject: History
-  /** Set where clients ran concurrently on the subject. `plan` is then a serial order of the same statements. */
+  /** Set if clients ran concurrently on the subject. `plan` is then a serial order of the same statements. */
   readonly concurrent?: Concurrent
-  /** What was done to nodes or connections meanwhile, such as `stop-replication, kill`; undefined where nothing was. */
+  /**
+   * The faults injected into nodes or connections, such as `stop-replication, kill`. Undefined if
+   * there were none.
+   */
   readonly faults?: string
-  /** Set once the reference has run the plan again: what it answered otherwise, so that it proves nothing. */
+  /**
+   * The nondeterministic results, which are not evidence of a bug. Set once the reference has rerun
+   * the plan.
+   */
   readonly unrepeated?: Unrepeated
-  /** The first step at which the reference itself is wrong. The number of steps stands for the final state. */
+  /** The first step at which the reference itself is wrong. `steps.length` means the final state. */
   readonly upstreamFrom?: number
 }
 
-/** What the reference did not repeat when it ran a plan again. */
+/** The results that changed when the reference ran a plan a second time. */
 export interface Unrepeated {
   readonly answers: readonly UnrepeatedAnswer[]
-  /** Objects of the end state, by `kind:name`. */
+  /** The objects in the final state that changed, as `kind:name`. */
   readonly objects: readonly string[]
 }
 
-/** An answer of the reference of which a part changes from one run to the next. The rest of it is still compared. */
+/** A reference result that is partly nondeterministic. The stable part is still compared. */
 export interface UnrepeatedAnswer {
   readonly stepIndex: number
-  /** The position of the answer among those of the step, from 0. */
+  /** The zero-based index of the result among the step's outcomes. */
   readonly answer: number
   readonly columns: readonly number[]
-  /** What has changed beside these columns. Each of them includes those before it. */
+  /** What else changed, apart from `columns`. Each value implies the ones listed before it. */
   readonly beyond?: 'order' | 'contents' | 'number' | 'success'
 }
 
@@ -71,13 +83,16 @@ export interface Concurrent {
   readonly plan: Plan
   readonly clients: readonly (readonly ClientEvent[])[]
   readonly ownLoads?: readonly OwnLoad[]
-  /** For each step: the position of the state that it reads; undefined where it is not a client's. */
+  /**
+   * For each step, the commit position of the state that it reads. Undefined for steps that no
+   * client sent.
+   */
   readonly positions: readonly (number | undefined)[]
-  /** How many statements of the run are not in the serial plan, by reason. */
+  /** The number of executed statements that the serial plan omits, by reason. */
   readonly leftOut: readonly { readonly because: string; readonly count: number }[]
 }
 
-/** The transaction status of a step's session before that step. */
+/** Returns the transaction status that a step's session had before the step. */
 export function statusBefore(
   { records }: History,
   stepIndex: number,
@@ -86,7 +101,7 @@ export function statusBefore(
   return records.slice(0, stepIndex).findLast((one) => one.session === session)?.status ?? 'I'
 }
 
-/** False where there is no reference, and where its bindings cannot read the answer. */
+/** False if the run has no reference, or if the reference's client library cannot read the result. */
 export function hasAnswer(record: StepRecord | undefined): boolean {
   const outcomes = record?.outcomes ?? []
   return outcomes.length > 0 && !outcomes.some((one) => one.kind === 'error' && one.isUnread)

@@ -6,18 +6,27 @@ export interface Known {
   readonly issue: string
   readonly reason: string
   readonly owner?: string
-  /** The last day on which it is accepted without a new review: `2027-02-01`. */
+  /** The last day on which the difference is accepted without a new review, such as `2027-02-01`. */
   readonly expires?: string
   /** All of these conditions must hold. Without any, the known difference applies everywhere. */
   readonly applies: readonly KnownCondition[]
   readonly match: KnownMatch
-  /** Those of its finding (triage/identity/answers-id.ts). What gives the same ones again need not be reduced. */
+  /**
+   * The result ids of the original finding (triage/identity/answers-id.ts). A mismatch with one of
+   * these ids needs no reduction.
+   */
   readonly answers?: readonly string[]
-  /** Further types whose values its finding has shown to be unreadable, each as `wayText` writes it. */
+  /**
+   * Other types whose values were unreadable in the original finding, each formatted by
+   * `formatValueSymptom`.
+   */
   readonly also?: readonly string[]
 }
 
-/** Where a known difference applies: for the subject's profile or version, or when the run uses an oracle. */
+/**
+ * Limits a known difference to certain subject profiles or versions, or to runs that use a certain
+ * oracle.
+ */
 export type KnownCondition =
   | { readonly about: 'profile' | 'oracle'; readonly names: readonly string[] }
   | { readonly about: 'version'; readonly comparison: VersionComparison; readonly version: string }
@@ -25,33 +34,48 @@ export type KnownCondition =
 export const VERSION_COMPARISONS = ['<=', '>=', '!=', '<', '>', '='] as const
 export type VersionComparison = (typeof VERSION_COMPARISONS)[number]
 
-/** An absent property matches anything. Of an error's text, only the name of a missing object can be matched. */
+/**
+ * Describes the mismatches that a known difference covers. An absent property matches anything. The
+ * only part of an error message that can be matched is the name of a missing object.
+ */
 export interface KnownMatch {
   readonly oracle?: string
   readonly kinds: 'any' | readonly MismatchKind[]
-  /** Of the statement (sql/skeleton.ts), or of the script for an end state. `any` needs `change`, `uses` or `shows`. */
+  /**
+   * The statement's skeleton (sql/skeleton.ts), or the script's for a final-state mismatch. `any`
+   * requires `change`, `uses` or `shows`.
+   */
   readonly skeleton: string
   /** The distinct types of the statement's columns and parameters, in order of appearance. */
   readonly types?: readonly string[]
-  /** How the answers differ (triage/identity/difference-pattern.ts): `DOUBLE: rounded`. */
+  /** The symptom (triage/identity/difference-pattern.ts), such as `DOUBLE: rounded`. */
   readonly shows?: string
   /** The class of the expected value, such as `BC` (triage/accepted/edge-value.ts). Absent: any value. */
   readonly edge?: string
-  /** Absent: in every format. */
+  /** Absent: any format. */
   readonly format?: ValueFormat
-  /** At which size rows or the end of a text are lost: `none`, `about 1024 rows`. Absent: at every size. */
+  /** The size at which rows or text are truncated, such as `none` or `about 1024 rows`. Absent: any size. */
   readonly limit?: string
-  /** The missing object that an error names. Digits are `n`, as in `inlined_n`: an endpoint may number such names. */
+  /**
+   * The missing object that an error names. Digits become `n`, as in `inlined_n`, because an
+   * endpoint may number such names.
+   */
   readonly missing?: string
-  /** What changes between two versions of DuckDB (triage/identity/change-text.ts): `an error: Binder Error: ...`. */
+  /**
+   * The change between two DuckDB versions (triage/identity/change-text.ts), such as `an error:
+   * Binder Error: ...`.
+   */
   readonly change?: string
-  /** Operators and functions that the statement has, such as `~`. */
+  /** Operators and functions that the statement must use, such as `~`. */
   readonly uses?: readonly string[]
   /**
-   * The skeleton of the write in the case that leaves wrong rows. The match then covers whatever reads the wrong rows of
-   * such a write. Its other properties serve `known check` alone.
+   * The skeleton of a write that leaves wrong rows behind. The match then covers any statement that
+   * reads those rows, and only `known check` uses the other properties.
    */
   readonly after?: string
-  /** A diagnosis (diagnoses.ts). The match covers what a run shows to have this cause; of wrong rows after several steps, nothing else. */
+  /**
+   * A diagnosis (diagnoses.ts). The match covers the mismatches that a run traces to this cause.
+   * For wrong rows after several steps, it covers only those.
+   */
   readonly cause?: string
 }

@@ -1,6 +1,9 @@
 import { UsageError } from './errors.js'
 
-/** The closest known word, for "did you mean"; undefined where more than a third of it would change. */
+/**
+ * Finds the closest known word for a "did you mean" hint. Undefined if more than a third of the
+ * word would have to change.
+ */
 export function nearest(word: string, known: readonly string[]): string | undefined {
   const scored = known
     .map((candidate) => ({ candidate, distance: distance(word, candidate) }))
@@ -9,7 +12,7 @@ export function nearest(word: string, known: readonly string[]): string | undefi
   return best && best.distance <= Math.ceil(best.candidate.length / 3) ? best.candidate : undefined
 }
 
-/** The mistake of naming what does not exist. `what`: such as `there is no mutant`. */
+/** Builds the error for an unknown name. `what` starts the message, as in `there is no mutant`. */
 export function unknownName(
   what: string,
   name: string,
@@ -20,7 +23,10 @@ export function unknownName(
   return new UsageError(`${what} "${name}"`, close ? `did you mean ${close}?` : otherwise)
 }
 
-/** The number of edits between two words: letters replaced, added, left out, or swapped with their neighbour. */
+/**
+ * The edit distance between two words, counting substitutions, insertions, deletions and swaps of
+ * adjacent letters.
+ */
 function distance(left: string, right: string): number {
   let before: number[] = []
   let above = Array.from({ length: right.length + 1 }, (_, index) => index)

@@ -1,4 +1,7 @@
-/** What can be done to a node of a cluster, and what undoes it. Whoever wipes a node has killed it before. */
+/**
+ * Maps each fault that can be injected into a node to the action that undoes it. A node must be
+ * killed before it is wiped.
+ */
 export const UNDONE_BY = {
   kill: 'start',
   drain: 'start',
@@ -9,24 +12,33 @@ export const UNDONE_BY = {
 } as const
 
 export type FaultAction = keyof typeof UNDONE_BY
-/** `upgrade` starts a node with another version. */
+/** `upgrade` starts a node with a different version. */
 export type NodeAction = FaultAction | (typeof UNDONE_BY)[FaultAction] | 'upgrade'
 
-/** What this program may do to the nodes of a cluster: to those of the lab, or by the commands of the user's config file. */
+/**
+ * Controls the nodes of a cluster: either the lab's, or the user's through the commands in their
+ * config file.
+ */
 export interface NodeControl {
   readonly nodes: readonly string[]
   readonly actions: ReadonlySet<NodeAction>
-  /** The name of the node that clients reach at this address. */
+  /** Returns the name of the node that clients reach at this address. */
   readonly nameAt: (address: string) => string | undefined
-  /** The node that takes writes; undefined while there is none. */
+  /** Returns the node that accepts writes, or undefined while there is none. */
   leader(): Promise<string | undefined>
-  /** Resolves when it is done, which says nothing about how the cluster takes it. Throws with the reason. */
+  /**
+   * Resolves once the action is done, which may be before the cluster reacts to it. Throws if the
+   * action fails.
+   */
   act(action: NodeAction, node: string): Promise<void>
   /** Starts to observe a node before `action`. Absent if goldeneye owns the processes and so knows their state. */
   observe?(action: NodeAction, node: string): Promise<FaultObserver>
   /** Whether the node answers on a new connection. Unlike `whyUnhealthy`, this works after the run was interrupted. */
   isUp?(node: string): Promise<boolean>
-  /** Undefined once all nodes are up and have what was acknowledged when they came back; else the reason. */
+  /**
+   * Returns undefined once all nodes are up and have caught up with the writes acknowledged before
+   * they came back. Otherwise returns the reason.
+   */
   whyUnhealthy(): Promise<string | undefined>
 }
 

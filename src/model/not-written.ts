@@ -9,13 +9,13 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only',
 }
 
-/** Why a file or a folder could not be written, in a few words. */
+/** Explains in a few words why a file or folder could not be written. */
 export function whyNotWritten(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException
   return isNoRoom(error) ? 'the disk is full' : (REASONS[code ?? ''] ?? code ?? String(error))
 }
 
-/** Writes a file or a folder. Throws UsageError with `next`, what the user can do, where the system refuses it. */
+/** Calls `write`, and turns a failed system call into a UsageError with the hint `next`. */
 export function writeOrRefuse<T>(what: string, next: string, write: () => T): T {
   try {
     return write()
@@ -25,7 +25,7 @@ export function writeOrRefuse<T>(what: string, next: string, write: () => T): T 
   }
 }
 
-/** Whether a system call failed because there is no room left. */
+/** Whether a system call failed because the disk is full or a quota is exceeded. */
 export function isNoRoom(error: unknown): error is NodeJS.ErrnoException {
   const { code } = (error ?? {}) as NodeJS.ErrnoException
   return code === 'ENOSPC' || code === 'EDQUOT'

@@ -1,8 +1,9 @@
 import type { ErrorClass } from './error-class.js'
 
 /**
- * DuckDB's own spelling, or PostgreSQL's RowDescription. `isUnasked`: the client has asked for text. `isRead`: the cells are
- * canonical text, whatever came.
+ * A column type: DuckDB's type name, or the fields of PostgreSQL's RowDescription. `isUnasked`
+ * marks a binary column for which the client requested text. `isRead` means that the cells are
+ * already decoded to canonical text, whatever format they arrived in.
  */
 export type DeclaredType =
   | { readonly kind: 'duckdb'; readonly name: string }
@@ -20,27 +21,30 @@ export interface Column {
   readonly type: DeclaredType
 }
 
-/** Canonical text in process; over the protocol as it was sent, in binary a character for each byte. Null is NULL. */
+/**
+ * Canonical text for in-process targets. Over the protocol, the value as received, with one
+ * character per byte for binary. Null is SQL NULL.
+ */
 export type Cell = string | null
 
 export type Row = readonly Cell[]
 
-/** Everything that an endpoint can answer to one statement. Errors are data, not exceptions. */
+/** Every possible response to one statement. Errors are data, not exceptions. */
 export type Outcome = Rows | Done | Failure | Violation | Unknown
 
 export interface Rows {
   readonly kind: 'rows'
   readonly columns: readonly Column[]
   readonly rows: readonly Row[]
-  /** The command tag without its counts, where the protocol has one: `SELECT`, `INSERT`. */
+  /** The command tag without its counts, such as `SELECT` or `INSERT`, if the protocol has tags. */
   readonly tag?: string
-  /** The number of rows in the command tag; absent where the tag has none, or where the rows were fetched in pages. */
+  /** The row count in the command tag. Absent if the tag has none, or if the rows were fetched in pages. */
   readonly count?: number
 }
 
 export interface Done {
   readonly kind: 'done'
-  /** The number of rows changed; undefined where the statement does not count rows. */
+  /** The number of rows changed. Undefined if the statement does not report one. */
   readonly affected: number | undefined
   readonly tag?: string
 }
@@ -48,46 +52,52 @@ export interface Done {
 export interface Failure {
   readonly kind: 'error'
   readonly errorClass: ErrorClass
-  /** Five characters; absent where the endpoint does not send one. */
+  /** Five characters. Absent if the endpoint sends none. */
   readonly sqlstate?: string
   readonly message: string
   /** The error came over the protocol without a SQLSTATE, although the protocol requires one in every error. */
   readonly lacksSqlstate?: true
-  /** The statement was executed, and goldeneye cannot read what it gave. It says nothing about the other side. */
+  /** The statement ran, but goldeneye cannot read its result. This is not evidence against the other side. */
   readonly isUnread?: true
 }
 
-/** The endpoint violated the protocol: a wrong length, text that is not UTF-8, more columns than it described, ... */
+/**
+ * The endpoint violated the protocol, for example with a wrong length, invalid UTF-8, or more
+ * columns than it described.
+ */
 export interface Violation {
   readonly kind: 'violation'
   /** Part of finding ids, so its wording is frozen. compat/outcomes.ts decodes it. */
   readonly what: string
   /** The first bytes of the message (256 at most), in lower-case hexadecimal. */
   readonly hex: string
-  /** The client's message whose answer was due in its place, such as `Describe`. */
+  /** The client message whose response was expected instead, such as `Describe`. */
   readonly unanswered?: string
 }
 
-/** Nobody knows whether the statement was executed. No code may assume either. */
+/** The statement may or may not have been executed. Code must not assume either. */
 export interface Unknown {
   readonly kind: 'unknown'
   readonly reason: 'timeout' | 'connection-lost' | 'crash'
   readonly detail: string
-  /** False where the statement was not sent, because the connection had been lost before. */
+  /** False if the statement was never sent, because the connection was already lost. */
   readonly isSent?: false
-  /** The endpoint still listens, but its database answers nothing until it is started again. */
+  /** The endpoint still listens, but its database is invalidated until it restarts. */
   readonly isInvalidated?: true
-  /** False where the endpoint has let nobody open this session. No statement has caused that. */
+  /** False if the session could not be opened, so no statement is to blame. */
   readonly isOpened?: false
-  /** goldeneye closed the connection, because the answer was larger than it keeps in memory. */
+  /** goldeneye closed the connection because the result exceeded its memory limit. */
   readonly isTooLarge?: true
-  /** The time of the run was over before the endpoint had answered, which says nothing about the endpoint. */
+  /** The run's time ran out before the endpoint responded. This is not evidence against the endpoint. */
   readonly isCut?: true
 }
 
 export const UNFINISHED = 'the answer begins and does not end'
 
-/** For a statement that is given up now: because it took too long, or because the time of the run is over. */
+/**
+ * Builds the outcome of a statement that is abandoned because it timed out, or because the run's
+ * time ran out.
+ */
 export function lateAnswer(
   limits: {
     readonly timeoutMs: number
@@ -104,29 +114,35 @@ export function lateAnswer(
 /** PostgreSQL's transaction status byte: idle (I), in a transaction (T), in a failed transaction (E). */
 export type TransactionStatus = 'I' | 'T' | 'E'
 
-/** A warning or notice that comes with an answer. It is not compared, because servers may word it freely. */
+/**
+ * A warning or notice that accompanies a response. Notices are not compared, because servers may
+ * word them freely.
+ */
 export interface Notice {
-  /** `WARNING`, `NOTICE`. */
+  /** For example `WARNING` or `NOTICE`. */
   readonly severity: string
   readonly sqlstate: string | undefined
   readonly message: string
 }
 
-/** An outcome for each statement up to the first error. The status is undefined where it is not known. */
+/** One outcome per statement, up to the first error. `status` is undefined if it is unknown. */
 export interface Reply {
   readonly outcomes: readonly Outcome[]
   readonly status: TransactionStatus | undefined
-  /** The first few warnings and notices that came with the answer; absent where there were none. */
+  /** The first few warnings and notices of the response. Absent if there were none. */
   readonly notices?: readonly Notice[]
 }
 
-/** The warning that an acknowledged commit may be lost: PostgreSQL's wait for a standby was cancelled. */
+/**
+ * Finds the warning that an acknowledged commit may be lost, which PostgreSQL sends if its wait for
+ * a standby is canceled.
+ */
 export function warningOfLoss({ outcomes, notices = [] }: Reply): Notice | undefined {
   if (!isSuccess(outcomes.at(-1))) return undefined
   return notices.find(({ severity, sqlstate }) => severity === 'WARNING' && sqlstate === '01000')
 }
 
-/** Whether the endpoint's disk is full. Such an error says nothing about how the endpoint behaves. */
+/** Whether the endpoint's disk is full. Such an error is not evidence of a bug. */
 export function isDiskFull(outcome: Outcome | undefined): boolean {
   if (outcome?.kind !== 'error') return false
   return outcome.sqlstate === '53100' || /no space left on device/i.test(outcome.message)

@@ -1,9 +1,12 @@
 import { type Statement, statement } from './statement.js'
 
 /**
- * The node of a cluster on which a session runs. `leader`: the node that takes writes. `follower`: another node; where
- * followers refuse writes, the leader. `reader`: a follower there too, because the session writes nothing. A number:
- * the endpoint with this index, from 0.
+ * Selects the cluster node on which a session runs.
+ *
+ * - `leader`: the node that accepts writes.
+ * - `follower`: any other node, or the leader if followers are read-only.
+ * - `reader`: a follower even if it is read-only, because the session never writes.
+ * - A number: the endpoint with this zero-based index.
  */
 export type NodeChoice = 'leader' | 'follower' | 'reader' | 'any' | number
 
@@ -14,15 +17,18 @@ export interface SessionSpec {
   readonly driver?: Driver
 }
 
-/** Whose messages a session sends to an endpoint, in PostgreSQL's words where a statement has them. */
+/**
+ * A client driver that a session imitates. The session sends a statement's PostgreSQL dialect text
+ * if it has one.
+ */
 export interface Driver {
-  /** With its version: `pgjdbc 42.7.15`. */
+  /** Includes the version, as in `pgjdbc 42.7.15`. */
   readonly name: string
-  /** What it sends at start-up beside user and database. */
+  /** The startup parameters that the driver sends in addition to user and database. */
   readonly startup: Readonly<Record<string, string>>
 }
 
-/** Every session is open at first. A `cancel` comes while its session runs nothing, and must have no effect. */
+/** Every session starts open. A `cancel` is sent while its session is idle, and must have no effect. */
 export type Step =
   | { readonly kind: 'statement'; readonly session: string; readonly statement: Statement }
   | { readonly kind: 'open'; readonly session: string }
@@ -34,26 +40,34 @@ export interface ClientSpec {
   readonly program: string
   /** A JSON value. */
   readonly args: unknown
-  /** The number of steps before it starts. Clients with the same number run at once, and end before the next step. */
+  /**
+   * The number of steps that run before the client starts. Clients with the same `at` run
+   * concurrently and finish before the next step.
+   */
   readonly at: number
 }
 
 /**
- * Steps that do not depend on a target. They run in lockstep: a step is sent once the step before it is answered. Only
- * a statement that `waits` is sent one step earlier, on targets where writers wait for each other. Each target executes
- * the whole plan by itself, and the histories are compared afterwards. Clients run concurrently, in no fixed order: a
- * plan with clients runs on the subject first, and then on the reference in the order that the subject's run had.
+ * A target-independent list of steps. Each target executes the whole plan separately, and the
+ * histories are compared afterwards.
+ *
+ * Steps run in lockstep: each is sent after the previous one has returned. The exception is a
+ * statement marked `waits`, which is sent one step earlier on targets where writers block each
+ * other.
+ *
+ * Clients run concurrently, in no fixed order. A plan with clients therefore runs on the
+ * subject first, and then on the reference in the order observed on the subject.
  */
 export interface Plan {
   readonly sessions: readonly SessionSpec[]
   readonly steps: readonly Step[]
   /** Sorted by `at`. */
   readonly clients?: readonly ClientSpec[]
-  /** The situations that this plan tests, by the names that its workload declares. */
+  /** The situations that this plan tests, using the names that its workload declares. */
   readonly features: readonly string[]
 }
 
-/** The feature of a plan whose sessions work in a database that it attaches. */
+/** The feature that marks a plan whose sessions work in a database that the plan attaches. */
 export const SCRATCH_DATABASE = 'scratch-database'
 
 /** The origin of a case: enough to generate the same plan again, byte for byte. */
@@ -63,7 +77,7 @@ export interface CaseId {
   readonly index: number
 }
 
-/** A plan in which one session on any node sends these statements. */
+/** Builds a plan that sends these statements in one session, on any node. */
 export function planOfStatements(statements: readonly Statement[]): Plan {
   const steps = statements.map(
     (statement): Step => ({ kind: 'statement', session: 'a', statement }),
@@ -71,7 +85,10 @@ export function planOfStatements(statements: readonly Statement[]): Plan {
   return { sessions: [{ name: 'a', node: 'any' }], steps, features: [] }
 }
 
-/** A plan in which sessions take turns on the node that takes writes, where each sees at once what another has committed. */
+/**
+ * Builds a plan in which several sessions take turns. All run on the leader, so each immediately
+ * sees the others' commits.
+ */
 export function planOfSessions(turns: readonly (readonly [session: string, sql: string])[]): Plan {
   const names = [...new Set(turns.map(([session]) => session))]
   return {
@@ -95,7 +112,10 @@ export function statementAt({ steps }: Plan, stepIndex = -1): Statement | undefi
   return step?.kind === 'statement' ? step.statement : undefined
 }
 
-/** Changes the statements of a plan. Each step keeps its index, and one for which `change` returns no statement is left as it is. */
+/**
+ * Maps the statements of a plan, keeping all step indexes. A step is unchanged if `change` returns
+ * no statement for it.
+ */
 export function mapStatements(
   plan: Plan,
   change: (statement: Statement, stepIndex: number) => Statement | false | undefined,

@@ -1,4 +1,7 @@
-/** `optimistic-writes`: of two transactions that write one key, neither waits and one fails, as in DuckDB. */
+/**
+ * `optimistic-writes`: if two transactions write the same key, neither blocks and one fails, as in
+ * DuckDB.
+ */
 export const CAPABILITIES = [
   'multi-session',
   'schemas',
@@ -20,7 +23,7 @@ export const CAPABILITIES = [
   'optimistic-writes',
 ] as const
 
-/** What any DuckDB has, whatever protocol is in front of it. */
+/** The capabilities of every DuckDB, whichever protocol exposes it. */
 export const ENGINE_CAPABILITIES: readonly EndpointCapability[] = [
   'multi-session',
   'schemas',
@@ -40,12 +43,17 @@ export type EndpointCapability = (typeof CAPABILITIES)[number]
 export type Capability = EndpointCapability | (typeof CLIENT_CAPABILITIES)[number]
 
 /**
- * How the values of both sides are simplified before they are compared, where the endpoint loses a part of a type
- * (values/compare/projection.ts). `spelling`: the text is not what PostgreSQL writes, and the value is read from it all
- * the same; `untagged`: the text of a UNION or VARIANT without its tag or type; `milliseconds`,
- * `microseconds`: finer digits are cut off; `double`: the nearest double; `json-value`: JSON regardless of its
- * spelling; `any-field-order`: the fields of a struct are sorted; `text`: DuckDB's text of the value; `presence`: only
- * whether the value is NULL.
+ * Ways to simplify the values of both sides before comparing them, for types that an endpoint
+ * cannot represent fully (values/compare/projection.ts).
+ *
+ * - `spelling`: parse the value even though its text differs from PostgreSQL's.
+ * - `untagged`: compare the text of a UNION or VARIANT without its tag or type.
+ * - `milliseconds`, `microseconds`: truncate finer digits.
+ * - `double`: round to the nearest double.
+ * - `json-value`: compare JSON regardless of its formatting.
+ * - `any-field-order`: sort the fields of a struct.
+ * - `text`: compare DuckDB's text for the value.
+ * - `presence`: compare only whether the value is NULL.
  */
 export const PROJECTIONS = [
   'spelling',
@@ -61,7 +69,7 @@ export const PROJECTIONS = [
 
 export type Projection = (typeof PROJECTIONS)[number]
 
-/** What an endpoint is known to lose of the values of a type. */
+/** Information that an endpoint is known to lose from the values of a type. */
 export interface Loss {
   readonly as: Projection
   /** The reason, as a sentence for the report. */
@@ -71,19 +79,25 @@ export interface Loss {
 /** How an endpoint represents one DuckDB type in the protocol. */
 export interface TypeSpelling {
   readonly oids: readonly number[]
-  /** Set where the endpoint is known to lose a part of the value. The report says so once. */
+  /** Set if the endpoint is known to lose part of the value. The report mentions this once. */
   readonly lossy?: Loss
-  /** Where results or parameters of this type do not go in binary. */
+  /** The directions in which this type has no binary format. */
   readonly textOnly?: readonly ('results' | 'parameters')[]
 }
 
-/** What duckdb_functions() of either side reports as VOLATILE or CONSISTENT_WITHIN_QUERY, in lower case. */
+/**
+ * The lowercase names of the functions that duckdb_functions() reports as VOLATILE or
+ * CONSISTENT_WITHIN_QUERY on either side.
+ */
 export interface UnstableFunctions {
   readonly volatile: ReadonlySet<string>
   readonly withinQuery: ReadonlySet<string>
 }
 
-/** Features, such as `function:sum` or `cast:HUGEINT`, of which an endpoint does not support at least one. */
+/**
+ * A combination of features, such as `function:sum` or `cast:HUGEINT`, at least one of which the
+ * endpoint does not support.
+ */
 export interface Refused {
   readonly needs: readonly string[]
   /** The reason for the report, with the endpoint's error message. */
@@ -95,36 +109,48 @@ export interface Profile {
   readonly name: string
   readonly summary: string
   readonly capabilities: ReadonlySet<Capability>
-  /** The dialect that the target expects where a statement has two texts (`Statement.postgres`); absent: DuckDB's. */
+  /** The dialect to send if a statement has both texts (`Statement.postgres`). Default: DuckDB's. */
   readonly sql?: 'postgres'
-  /** By DuckDB's name without parameters. An absent type may have every OID of its kind (types/fitting-oid.ts). */
+  /**
+   * Keyed by DuckDB type name, without parameters. An unlisted type may use any compatible OID
+   * (types/fitting-oid.ts).
+   */
   readonly types: ReadonlyMap<string, TypeSpelling>
   /** `duckdb`: a transaction continues after a compile error. `postgres`: every error fails the transaction. */
   readonly statusAfterError: 'duckdb' | 'postgres'
-  /** `untold`: it reports no transaction while one is open, so its status is not compared. */
+  /** `untold`: the target does not report open transactions, so its transaction status is not compared. */
   readonly status?: 'untold'
-  /** What the target was seen to refuse. A statement that needs every feature of one entry is not sent. */
+  /**
+   * Features that the target is known to reject. A statement that uses all features of an entry is
+   * skipped.
+   */
   readonly refused?: readonly Refused[]
-  /** Set where `capabilities` is complete: any other refusal is a finding and is not ignored. */
+  /** Set if `capabilities` is complete. Any other rejection is then a finding instead of being ignored. */
   readonly isComplete?: true
   /** How a batch outside of a transaction is committed: `each` statement (the default), or as one `transaction`. */
   readonly batches?: 'each' | 'transaction'
-  /** `read-only`: followers refuse writes, so only sessions that write nothing are opened on a follower. */
+  /** `read-only`: followers reject writes, so only sessions that never write are opened on them. */
   readonly followers?: 'read-only'
   /** `linearizable`: after the statements of `sessionSetup`, a session on any node sees every acknowledged write. */
   readonly reads: 'linearizable' | 'local'
-  /** Whether all nodes see a new table, or only its session's. Absent: found out when the endpoint is opened. */
+  /**
+   * Whether a new table is visible on all nodes or only on the one that created it. If absent, this
+   * is detected when the endpoint is opened.
+   */
   readonly tables?: 'shared' | 'local'
-  /** The target may change a session's search path at any time, so every name is sent with its schema, and the path is not compared. */
+  /**
+   * The target may change a session's search path at any time, so all names are schema-qualified
+   * and the path is not compared.
+   */
   readonly movesSessions?: true
-  /** How long to wait for a connection, unless its own settings say it. */
+  /** The connect timeout, unless the connection settings specify one. */
   readonly connectMsMax?: number
-  /** How long it may be unreachable before it counts as lost, unless `--wait` says it. */
+  /** How long the target may be unreachable before it counts as lost. `--wait` overrides this. */
   readonly awayMsMax?: number
   /** Statements that every new session sends first. */
   readonly sessionSetup: readonly string[]
-  /** A query whose first cell is true on the node that takes writes; undefined where a node cannot tell. */
+  /** A query whose first cell is true on the leader. Undefined if nodes cannot report their role. */
   readonly leaderQuery?: string
-  /** Read from both sides when they are opened. The oracles know a few of these functions without it. */
+  /** Read from both sides when they are opened. Without it, the oracles know only a few built-in names. */
   readonly unstable?: UnstableFunctions
 }

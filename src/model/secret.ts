@@ -1,6 +1,6 @@
 export const MASK = '***'
 
-/** A longer secret is never taken for an ordinary word, whatever characters it has. */
+/** A longer secret is never treated as an ordinary word, whatever its characters. */
 const ORDINARY_LENGTH_MAX = 15
 
 /** Whether a secret could be an ordinary word: masking each `postgres` would make a report unreadable. */
@@ -18,7 +18,10 @@ export function literally(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')
 }
 
-/** Masks a secret that a program may repeat, unless it is an ordinary word of what else was sent there (`said`). */
+/**
+ * Masks a secret that a program may have echoed in `message`. It stays if it is an ordinary word
+ * that also occurs in the other texts sent to that program (`sentTexts`).
+ */
 export function withoutSecret(
   message: string,
   secret: string | undefined,
@@ -30,7 +33,7 @@ export function withoutSecret(
   return said.some((text) => text.search(word) >= 0) ? message : message.replace(word, MASK)
 }
 
-/** The password of a URL, unless a placeholder stands there. */
+/** Matches the password in a URL, unless it is a `${...}` placeholder. */
 const URL_PASSWORD = /\b([a-z][a-z0-9+.-]*:\/\/[^\s:/?#@]*):(?!\$\{)([^\s/?#]+)@/gi
 const PARAMETER_PASSWORD =
   /\b((?:ssl)?password|passwd|pwd)=(?!\$\{)(''(?:[^'\\]|\\.)+''|'(?:[^'\\]|\\.)*'|[^\s&;'"]+)/gi
@@ -49,7 +52,7 @@ export function replacePasswords(
     })
 }
 
-/** A value that is no SQL with `***` in the place of its passwords. */
+/** Replaces the passwords in a non-SQL text with `***`. */
 export function withoutPasswords(text: string): string {
   return replacePasswords(text, () => MASK)
 }

@@ -1,17 +1,26 @@
-/** A fault that a server reports of itself in its log: what a sanitizer has seen, a panic, an assertion, an internal error. */
+/**
+ * A problem that a server reports in its own log: a sanitizer report, a panic, a failed assertion
+ * or an internal error.
+ */
 export interface ServerReport {
-  /** The kind and the innermost functions, without addresses and numbers: the same fault always has the same name. */
+  /**
+   * The kind and the innermost functions, without addresses or numbers, so that the same bug always
+   * gets the same name.
+   */
   readonly name: string
-  /** Its first line from where it begins, as the server wrote it. */
+  /** The report's first line, verbatim, without any text that precedes the report on that line. */
   readonly line: string
   readonly text: string
 }
 
-/** The log of a server. Whoever opens it must close it. */
+/** A server's log. The caller that opens it must close it. */
 export interface ServerLog {
-  /** Called before a case. What was printed before the log was followed is no news. */
+  /** Called before each case. Output from before monitoring began is ignored. */
   ready(): Promise<void>
-  /** The reports since the last call. `isEnd`: nothing more is sent, so one that is still on its way is waited for. */
+  /**
+   * Returns the reports since the last call. Set `isEnd` after the last statement, to wait for a
+   * report that is still being written.
+   */
   read(isEnd?: boolean): Promise<readonly ServerReport[]>
   close(): Promise<void>
 }

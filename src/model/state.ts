@@ -4,7 +4,10 @@ import type { Outcome } from './outcome.js'
 export interface StateReport {
   readonly node: string
   readonly kind: 'state'
-  /** A digest for every object, by `kind:name`: of the definition for a catalog entry, of the rows for a table. */
+  /**
+   * A digest per object, keyed by `kind:name`. It covers the definition of a catalog entry, or the
+   * rows of a table.
+   */
   readonly objects: ReadonlyMap<string, string>
 }
 

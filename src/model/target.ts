@@ -6,87 +6,105 @@ import type { ServerLog } from './server-report.js'
 import type { StateReport, StateUnavailable } from './state.js'
 import type { Statement } from './statement.js'
 
-/** Facts about a target, known once it was reached. They hold no secret: `address` has no password. */
+/**
+ * Facts about a target, available once it is connected. They contain no secrets: `address` has no
+ * password.
+ */
 export interface TargetFacts {
   readonly name: string
   readonly version: string
-  /** The version of the DuckDB that runs there, such as `1.4.4`; undefined where there is none or it is not known. */
+  /** The target's DuckDB version, such as `1.4.4`. Undefined if it is unknown or the target is not DuckDB. */
   readonly duckdb?: string
   readonly profile: string
   readonly address: string
   readonly nodes: readonly string[]
 }
 
-/** The address of a target that no socket leads to. */
+/** The address of a target that is not reached through a socket. */
 export const IN_PROCESS = 'in process'
 
 export interface Limits {
   readonly timeoutMs: number
-  /** When this signal is aborted, the statement is given up as if its timeout had expired. */
+  /** Aborting this signal abandons the statement as if it had timed out. */
   readonly signal?: AbortSignal
-  /** After a timeout the plan runs again, and only that run is judged. */
+  /** If the statement times out, the plan is rerun and only the rerun is judged. */
   readonly isRetried?: boolean
   /** The timeout is not shortened after an earlier hang. */
   readonly isTimeoutFixed?: boolean
 }
 
-/** Where one case runs. All schemas and databases that it creates begin with `schema`, and are dropped afterwards. */
+/**
+ * The namespace of one case. The names of all schemas and databases that the case creates start
+ * with `schema`, and all are dropped afterwards.
+ */
 export interface Scope {
   readonly schema: string
-  /** Selects the node, modulo their number, where each has its own tables. A plan always has the same turn. */
+  /**
+   * If each node has its own tables, selects the node (modulo the node count). It is the same for
+   * every run of a plan.
+   */
   readonly turn?: number
 }
 
-/** How a person can inspect what a target holds, in a shell of their own. It holds no secret. */
+/** Instructions for inspecting a target's data in a terminal. They contain no secrets. */
 export interface Shell {
   /** A command line for a POSIX shell that starts psql or duckdb. */
   readonly command: string
-  /** The first statement to enter there: it selects the scope's schema. */
+  /** The first statement to enter in that shell. It selects the scope's schema. */
   readonly first: string
 }
 
-/** What a target kept of a scope, so that a person can inspect it. */
+/** The data of a scope that a target kept for inspection. */
 export interface Kept {
   readonly shells: readonly Shell[]
-  /** Command lines that remove it. */
+  /** The shell commands that remove the kept data. */
   readonly cleanUp: readonly string[]
-  /** What differs from the state in the target, one sentence each. */
+  /** How the kept data differs from the state in the target, one sentence per difference. */
   readonly notes: readonly string[]
 }
 
-/** A new session, or the endpoint's answer where there is none. */
+/** A new session, or the endpoint's response if connecting failed. */
 export type SessionAttempt =
   | { readonly kind: 'open'; readonly session: Session }
   | { readonly kind: 'refused'; readonly outcome: Outcome }
 
-/** What the processes of a target use, all of them together. */
+/** The combined resource usage of a target's processes. */
 export interface ProcessUsage {
   readonly handles: number
   readonly memoryBytes: number
 }
 
-/** A system that plans run on. It owns processes or connections, so whoever opened it must close it. */
+/**
+ * A system that plans run on. It owns processes or connections, so the caller that opens it must
+ * close it.
+ */
 export interface Target {
   readonly facts: TargetFacts
   /** The settings that an endpoint reports at start-up, such as `server_version` and `TimeZone`. */
   readonly reported?: ReadonlyMap<string, string>
-  /** Whether a transaction waits for another that has written the same key. What `waits` is then sent ahead. */
+  /**
+   * Whether a transaction blocks on another that wrote the same key. If so, statements marked
+   * `waits` are sent early.
+   */
   readonly writersWait?: boolean
-  /** Creates the scope's schema, empty. Throws TargetLost when the target cannot be used any more. */
+  /** Creates the scope's schema, empty. Throws TargetLost if the target is no longer usable. */
   reset(scope: Scope): Promise<void>
-  /** A new connection whose default schema is the scope's. */
+  /** Opens a connection that uses the scope's schema by default. */
   open(node: NodeChoice, scope: Scope, driver?: Driver): Promise<Session>
-  /** One attempt for a client that connects by itself, without the scope's schema. `onConnected`: it is ready. */
+  /**
+   * Makes one connection attempt for a client that manages its own connections. It does not select
+   * the scope's schema. Calls `onConnected` once the connection is ready.
+   */
   readonly attempt?: (
     node: NodeChoice,
     scope: Scope,
     onConnected: () => void,
   ) => Promise<SessionAttempt>
-  /** Undefined where the processes are not known: only those that goldeneye has started are. */
+  /** Available only for processes that goldeneye started. */
   readonly usage?: () => ProcessUsage | undefined
-  /** Only where the nodes are goldeneye's own, or the user has named them for it. */
+  /** Set only if goldeneye owns the nodes, or the user configured them for fault injection. */
   readonly control?: NodeControl
-  /** Only where the user has said where it is. */
+  /** Set only if the user configured the log's location. */
   readonly log?: ServerLog
   /** Each plan runs on this reference first, and is not sent to this target if it crashes there. */
   readonly crashScreen?: { readonly reference: Target; readonly profile: Profile }
@@ -94,22 +112,28 @@ export interface Target {
   state(scope: Scope): Promise<readonly (StateReport | StateUnavailable)[]>
   /** Drops the scope's schema and everything else that the plan created under its name, and nothing else. */
   clean(scope: Scope): Promise<void>
-  /** Keeps what the scope holds, there or as files in a new folder. `isCopy`: the scope stays as it is. */
+  /**
+   * Preserves the scope's data for inspection, in place or as files in a new folder. With `isCopy`,
+   * the scope itself is left untouched.
+   */
   keep?(scope: Scope, folder: string, how?: { readonly isCopy: boolean }): Promise<Kept>
   close(): Promise<void>
 }
 
-/** One logical connection. A session answers one statement at a time. */
+/** One logical connection, which runs one statement at a time. */
 export interface Session {
-  /** How a person can connect to the place of this session, where others can reach it. */
+  /** How a user can connect to this session's database, if it is reachable from outside. */
   readonly shell?: Shell
-  /** The address of the node that it is connected to. */
+  /** The address of the connected node. */
   readonly node?: string
-  /** Errors of the endpoint and lost connections are outcomes, not thrown. */
+  /** Endpoint errors and lost connections are returned as outcomes, not thrown. */
   send(statement: Statement, limits: Limits): Promise<Reply>
-  /** In process it does nothing, because no statement is running. */
+  /** Sends a cancel request. Does nothing in process, because no statement is running. */
   cancel(): Promise<void>
-  /** Ends the connection at once, whatever it is waiting for. In process there is none. */
+  /**
+   * Drops the connection immediately, even during a statement. In-process sessions have no
+   * connection to drop.
+   */
   cut?(): void
   close(): Promise<void>
 }

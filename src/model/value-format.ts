@@ -1,6 +1,9 @@
 import type { Step } from './plan.js'
 
-/** How values come where they are not the text of a result. A server has separate code for each, with faults of its own. */
+/**
+ * The formats in which values can arrive, other than a text result. Servers have separate code, and
+ * separate bugs, for each.
+ */
 export const VALUE_FORMATS = ['binary', 'copy'] as const
 export type ValueFormat = (typeof VALUE_FORMATS)[number]
 
@@ -11,7 +14,7 @@ export function formatOf(step: Step | undefined): ValueFormat | undefined {
   return wire?.results === 'binary' || wire?.formats?.includes('1') ? 'binary' : undefined
 }
 
-/** How answers differ, and in which format. */
+/** A symptom, and the value format in which it appears. */
 export interface Way {
   readonly shows: string
   readonly format?: ValueFormat

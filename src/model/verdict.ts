@@ -46,7 +46,7 @@ export interface Mismatch {
   /** The anomaly, which every built-in oracle sets. A mismatch without a code is identified by its summary. */
   readonly code?: MismatchCode
   readonly facts?: MismatchFacts
-  /** The step with the mismatch; undefined for a mismatch in the end state. */
+  /** The step with the mismatch. Undefined for a mismatch in the final state. */
   readonly stepIndex: number | undefined
   /** One sentence that says what differs. */
   readonly summary: string
@@ -54,7 +54,7 @@ export interface Mismatch {
   readonly reference: string
   readonly subject: string
   readonly ignored: readonly Ignored[]
-  /** Further mismatches that do not follow from this one, in the order of their steps. */
+  /** Further mismatches that are independent of this one, in step order. */
   readonly others?: readonly Mismatch[]
 }
 
@@ -76,33 +76,54 @@ export type Verdict = Agree | Mismatch | Inconclusive
 export interface Oracle {
   readonly name: string
   readonly summary: string
-  /** What the subject must support for this oracle. Without it the oracle is not used, and the report says so. */
+  /**
+   * The capabilities that the subject needs. If one is missing, the oracle is skipped and the
+   * report says so.
+   */
   readonly requires?: readonly Capability[]
   /** The oracle needs only the subject's history, so it also works without a reference. */
   readonly judgesSubjectAlone?: boolean
   /** A mismatch that it also finds in the reference's history is a DuckDB bug, reported as upstream. Needs `judgesSubjectAlone`. */
   readonly reportsUpstream?: boolean
-  /** It works out what a reference would answer. Beside a reference it is used only if the user names it. */
+  /**
+   * The oracle predicts the reference's results. If the run has a reference, it is used only when
+   * the user selects it.
+   */
   readonly standsForReference?: boolean
-  /** An oracle of the user gets answers as they were sent, in place of values as text. */
+  /** A custom oracle receives values as the server sent them, instead of decoded to text. */
   readonly readsBytes?: boolean
-  /** It judges what the server logs. Where no log is followed, it is not used. */
+  /** The oracle judges the server's log, and is skipped if no log is monitored. */
   readonly readsLog?: boolean
-  /** It compares end states. Where no oracle does, they are not read, which saves queries. */
+  /** The oracle compares final states. If no oracle does, the state queries are skipped. */
   readonly readsState?: boolean
-  /** At the end, and at most `checkpointsMax` places in the middle. Without a reference an oracle may ask more. */
+  /**
+   * Returns the queries to send at the end of the plan and at up to `checkpointsMax` points in
+   * between. `isAlone` means that there is no reference, so the oracle may check more.
+   */
   checks?(plan: Plan, checkpointsMax: number, isAlone?: boolean): readonly Check[]
   /** The checks are made from the plan's statements, so `askInPlan` is called for the reduced case. */
   readonly checksFollowPlan?: boolean
-  /** The reference is asked only where the subject's answers are a mismatch; then both are judged once more. */
+  /**
+   * The checks run on the reference only if the subject's results alone are a mismatch. Both sides
+   * are then judged again.
+   */
   readonly asksSubjectFirst?: boolean
-  /** What the answers should have been, as part of the history. Not called for plans with clients or windows. */
+  /**
+   * Computes the expected results, which are stored in the history. Not called for plans with
+   * clients or for replay windows.
+   */
   predict?(plan: Plan, history: History, evaluate: Evaluate): Promise<readonly Prediction[]>
-  /** It may judge nothing that a canary corrupts, so that a missed one proves nothing about it. */
+  /**
+   * A canary may corrupt nothing that this oracle judges, so a missed canary does not mean that the
+   * oracle is broken.
+   */
   readonly mayMissCanary?: boolean
-  /** It depends on time, so a mismatch is a finding only if it shows in every run. */
+  /** The oracle depends on timing, so a mismatch is a finding only if it reproduces in every run. */
   readonly needsRepetition?: boolean
-  /** Plans that end with a check as a statement, so that whoever runs the case sees it; the simplest first. */
+  /**
+   * Returns plans that end with one of the checks as an ordinary statement, so that the case file
+   * shows it. The simplest plan comes first.
+   */
   askInPlan?(evidence: Evidence): readonly Plan[]
   /** Whether there is anything to judge. If not, the case counts neither as agreement nor as inconclusive. */
   appliesTo?(evidence: Evidence, profile: Profile): boolean
@@ -124,10 +145,16 @@ export function mismatchesIn(verdict: Verdict): readonly Mismatch[] {
   return all
 }
 
-/** Each call must give the same objects, because the evidence of a mismatch is kept by its identity. */
+/**
+ * Caches the result of `mismatchesIn`. It must return the same objects each time, because evidence
+ * is looked up by mismatch identity.
+ */
 const SPLIT = new WeakMap<Mismatch, readonly Mismatch[]>()
 
-/** One verdict for all mismatches of an oracle, which are in the order of their steps; agreement where there is none. */
+/**
+ * Combines an oracle's mismatches, given in step order, into one verdict. Returns `agree` if there
+ * are none.
+ */
 export function verdictOf(
   mismatches: readonly Mismatch[],
   ignored: readonly Ignored[] = [],

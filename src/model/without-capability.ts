@@ -1,6 +1,6 @@
 import type { Capability } from './profile.js'
 
-/** What is different on a target without a capability, for people. Files and flags have the names. */
+/** Describes the absence of each capability, for messages. Files and flags use the capability names. */
 const WITHOUT: Readonly<Record<Capability, string>> = {
   'multi-session': 'there cannot be several sessions at once',
   schemas: 'no schema can be made',
@@ -23,7 +23,7 @@ const WITHOUT: Readonly<Record<Capability, string>> = {
   'ducklake-client': "ATTACH 'ducklake:...' is not understood",
 }
 
-/** Says what a target cannot do that lacks these capabilities, as the rest of a sentence. */
+/** Describes missing capabilities, as a clause to embed in a sentence. */
 export function withoutCapabilities(missing: readonly Capability[]): string {
   return missing.map((capability) => WITHOUT[capability]).join('; ')
 }

@@ -1,6 +1,9 @@
 import type { Ignored } from './verdict.js'
 
-/** What cannot be checked of an endpoint without a profile, and how to get one. A report says it in a line of its own. */
+/**
+ * The check that is skipped if an endpoint has no profile, and how to create one. Reports print
+ * this on a separate line.
+ */
 export const WITHOUT_PROFILE: Ignored = {
   what: 'which OIDs stand for types that only DuckDB has',
   because:

@@ -1,4 +1,7 @@
-/** A table in which words of others are looked up. An ordinary object has an entry for `constructor`, too. */
+/**
+ * Creates a lookup table without a prototype, for keys that come from input. A plain object would
+ * also have an entry for `constructor`.
+ */
 export function wordTable<T>(entries: Readonly<Record<string, T>>): Readonly<Record<string, T>> {
   return Object.assign(Object.create(null), entries)
 }

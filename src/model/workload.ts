@@ -9,28 +9,34 @@ export const DUCKLAKE_VERSIONS = ['1.0', '1.1'] as const
 
 export type DuckLakeVersion = (typeof DUCKLAKE_VERSIONS)[number]
 
-/** What a workload may use while it generates: the subject's capabilities, but not which product it is. */
+/**
+ * The inputs for generating a plan. A workload sees the subject's capabilities, but not which
+ * product it is.
+ */
 export interface WorkloadContext {
   readonly supports: (capability: Capability) => boolean
   /** The types, functions and syntax that both sides support. Default: those of the bundled DuckDB. */
   readonly sql?: SharedSql
   /** The most steps that a plan should have. */
   readonly maxSteps: number
-  /** The number of concurrent clients, and of their commits in total, where the user has set them. */
+  /** The number of concurrent clients and their total commits, if the user set them. */
   readonly clients?: {
     readonly writers: number | undefined
     readonly commits: number | undefined
     readonly sessions?: number
   }
-  /** The version that all DuckLake catalogs have, where the user has set it. Otherwise the seed chooses. */
+  /** The version for all DuckLake catalogs, if the user set one. Otherwise the seed decides. */
   readonly ducklake?: DuckLakeVersion
-  /** What this program may do to the nodes of the subject. */
+  /** The actions that goldeneye may perform on the subject's nodes. */
   readonly nodeActions?: ReadonlySet<NodeAction>
-  /** To how many nodes. */
+  /** The number of nodes that goldeneye controls. */
   readonly nodeCount?: number
-  /** The names of the faults that the user has asked for; undefined for all. */
+  /** The names of the faults that the user selected. Undefined means all. */
   readonly faults?: readonly string[]
-  /** How much a guidance file wants a statement, from 0 to 1, so that a workload can draw another one. */
+  /**
+   * Scores a statement from 0 to 1 according to a guidance file, so that a workload can redraw
+   * low-scoring ones.
+   */
   readonly wanted?: (sql: string) => number
 }
 
@@ -47,19 +53,22 @@ export interface Workload {
   readonly name: string
   readonly summary: string
   readonly requires: readonly Capability[]
-  /** What its plans leave out where the endpoint lacks a capability: `types that only DuckDB has`. */
+  /**
+   * Describes what the plans skip if the endpoint lacks a capability, such as `types that only
+   * DuckDB has`.
+   */
   readonly leavesOut?: Readonly<Partial<Record<Capability, string>>>
   readonly features: readonly string[]
-  /** The names of the functions that its statements can call, so that a report can name those that were never called. */
+  /** Lists the functions that the workload can call, so that a report can show which were never called. */
   readonly functions?: () => readonly string[]
   readonly programs?: readonly Program[]
   /** Its cases move a lot of data, so a recorded suite stores only a few of them. */
   readonly isLarge?: true
-  /** It makes DuckLake catalogs, of the version in the context where there is one. */
+  /** The workload creates DuckLake catalogs, using the context's `ducklake` version if it is set. */
   readonly makesLakes?: boolean
-  /** Its cases are long, so a run that has others, too, runs only one of them. */
+  /** The cases are slow, so a run with several workloads executes only one case of this one. */
   readonly isShownOnce?: true
   readonly plan: (context: WorkloadContext) => Arbitrary<Plan>
-  /** What runs in its place, under the same name, where the user asks for a number of sessions at once. */
+  /** The variant that runs instead, under the same name, if the user sets a number of concurrent sessions. */
   readonly atOnce?: Workload
 }

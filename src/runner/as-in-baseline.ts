@@ -4,20 +4,21 @@ import type { Trial } from '../trial/trial.js'
 
 type Hashes = EventOf<'case-finished'>['hashes']
 
-/** A plan and the state that it has left. Undefined where no state was read. */
+/** A key for a plan together with its final state. Undefined if no state was read. */
 function endOf(hashes: Hashes): string | undefined {
   return hashes?.states.length ? [hashes.plan, ...hashes.states].join() : undefined
 }
 
-/** Says whether a plan has left the same state in the run of this log. */
+/** Returns a predicate that checks whether a plan ended in the same state in the baseline run's log. */
 export function endsAsIn(log: readonly RunEvent[]): (hashes: Hashes) => boolean {
   const ends = new Set(of(log, 'case-finished').flatMap(({ hashes }) => endOf(hashes) ?? []))
   return (hashes) => ends.has(endOf(hashes) ?? '')
 }
 
 /**
- * A wrong state behind a wrong answer is seldom a finding, because it may follow from that. So the baseline has none for it, and it
- * would count as new once the answer is accepted.
+ * Drops the state mismatch of a trial that also has another mismatch. A wrong state after a wrong
+ * result is rarely reported, because it may be a consequence. The baseline therefore has no finding
+ * for it, and it would count as new once the wrong result is accepted.
  */
 export function withoutHiddenState(trial: Trial): Trial {
   const wrong = trial.verdicts.filter(({ verdict }) => verdict.kind === 'mismatch')

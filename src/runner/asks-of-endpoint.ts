@@ -10,7 +10,7 @@ export interface RequiredCapability {
   readonly stepIndex: number
 }
 
-/** The first capability that a plan needs and the subject's profile lacks; undefined where it lacks none. */
+/** Finds the first capability that a plan needs and the subject's profile lacks. */
 export function lacking(plan: Plan, { capabilities }: Profile): RequiredCapability | undefined {
   for (const [stepIndex, step] of plan.steps.entries()) {
     const capability = asksOf(step, plan).find((one) => !capabilities.has(one))
@@ -71,7 +71,7 @@ function ofChange(sql: string): readonly (readonly [Capability, boolean])[] {
   ]
 }
 
-/** The first secret that a plan uses and that was not set, with its step. */
+/** Finds the first secret that a plan uses but the user has not set, and the step that uses it. */
 export function missingSecret(
   plan: Plan,
   isGiven: (name: string) => boolean,

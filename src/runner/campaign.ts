@@ -41,34 +41,46 @@ export interface CampaignSettings extends Investigation {
   readonly seed: bigint
   readonly workloads: readonly Workload[]
   readonly context: WorkloadContext
-  /** The names of the workloads whose broken expectations are reported: those that the user has written. */
+  /** The names of user-written workloads. Only their unmet `expect` annotations are reported. */
   readonly ownWorkloads?: ReadonlySet<string>
   readonly budget: Budget
-  /** Milliseconds until statements are cancelled. If connecting was slow, this is less than the duration. */
+  /** Milliseconds until statements are canceled. If connecting was slow, this is less than the duration. */
   readonly leftMs?: number
   readonly shard?: Shard
-  /** What an earlier process of the same run has done. */
+  /** When resuming, the progress of the run's earlier process. */
   readonly before?: RunSoFar
-  /** Smoke checks: small fixed cases in which most server bugs show. */
+  /** Smoke checks: small fixed cases that expose the most common server bugs. */
   readonly questions?: readonly Plan[]
-  /** Accepted differences, which are no findings. Without this, every difference is one. */
+  /** Accepted differences, which are not reported as findings. If absent, every difference is a finding. */
   readonly known?: KnownDifferences
-  /** Where the baseline is an earlier run. */
+  /**
+   * Checks whether a case ended in the same state as in the baseline. Set if the baseline is an
+   * earlier run.
+   */
   readonly endsAsBefore?: ReturnType<typeof endsAsIn>
-  /** What the subject refuses, learned while cases run and left out of them. Without it, a refusal is a finding. */
+  /**
+   * The features that the subject rejects, learned during the run and then skipped. If absent,
+   * every rejection is a finding.
+   */
   readonly refusals?: Refusals
   readonly learned?: Learned
   /** Replaces the default policy, under which every mismatch is a finding. */
   readonly createJudge?: (sides: Sides, options: CampaignSettings) => CaseJudge
-  /** Both sides, once for each case that runs at the same time. By default one case runs after the other. */
+  /** One pair of sides per worker. By default, cases run one at a time. */
   readonly lanes?: readonly Sides[]
   readonly pause: (ms: number) => Promise<void>
   readonly restart?: Patience['restart']
-  /** Milliseconds that the subject may be unreachable before it counts as lost; default: as for the reference. */
+  /**
+   * Milliseconds that the subject may be unreachable before it counts as lost. Default: the same as
+   * for the reference.
+   */
   readonly awayMsMax?: number
-  /** Aborted some seconds after the time of the run, when neither side is asked anything more. */
+  /** Aborted a few seconds after the run's deadline. Nothing is sent to either side after that. */
   readonly end?: AbortSignal
-  /** Goldeneye's own statements that the subject did not answer, including those from before the campaign. */
+  /**
+   * goldeneye's own statements that got no response from the subject, including any from before the
+   * campaign.
+   */
   readonly own?: OwnLosses
 }
 
@@ -77,21 +89,27 @@ export type CampaignEnd =
   | { readonly kind: 'interrupted' }
   | { readonly kind: 'lost'; readonly target: string; readonly reason: string }
 
-/** The most parts in which a case is run. Each begins behind a difference that hides what comes after it. */
+/**
+ * The maximum number of parts per case. Each further part resumes after a mismatch that masks the
+ * later steps.
+ */
 const PARTS_MAX = 8
 
-/** The largest share of the run's time for the further parts of one case, or for one batch of cases, so that every workload gets its turn. */
+/**
+ * The maximum fraction of the run's time for one batch of cases, or for the extra parts of one
+ * case, so that every workload gets a turn.
+ */
 const TURN_SHARE = 0.05
 
-/** How long a question may take. Each is so small that the reference needs some milliseconds. */
+/** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
 const QUESTION_MS_MAX = 10_000
 
-/** How many cases are taken together, for each lane. A lane that is done early can then go on with the next. */
+/** The batch size per worker. A worker that finishes early can then start on the next case. */
 const TAKEN_PER_LANE = 4
 
 const TIME_IS_UP: CampaignEnd = { kind: 'budget', reason: 'the time is used up' }
 
-/** Runs one configured search. Its events go to `emit`, in order. It prints nothing and writes no files. */
+/** Runs a campaign and passes its events to `emit`, in order. It prints nothing and writes no files. */
 export async function runCampaign(
   sides: Sides,
   options: CampaignSettings,
@@ -117,10 +135,13 @@ export async function runCampaign(
   return campaign.run()
 }
 
-/** A case with its plan, without the reads that can only show known differences. */
+/** A case and its plan, without the reads that would only reproduce known differences. */
 type PlannedCase = Pick<ScheduledCase, 'id'> & ReturnType<KnownDifferences['withoutKnownReads']>
 
-/** Runs cases and judges them. What becomes of a difference is the business of `findings`; both get their share of the time. */
+/**
+ * Runs and judges cases, and divides the time between testing and triage. `findings` handles the
+ * mismatches.
+ */
 class Campaign {
   private readonly agenda: Agenda
   /** Undefined if the run has no time limit. */
@@ -129,7 +150,10 @@ class Campaign {
   private readonly tried = new Set<string>()
   private readonly log: FindingsLog
   private readonly remarks: CaseRemarks
-  /** By `caseKey`: what an earlier process has seen in cases that were not run again yet. */
+  /**
+   * Untriaged mismatches from before the run was resumed, by `caseKey`. An entry is removed once
+   * its case has run again.
+   */
   private readonly left: Map<string, readonly EventOf<'mismatch-seen'>[]>
   private readonly startedMs: number
   private readonly known: KnownDifferences
@@ -138,7 +162,7 @@ class Campaign {
   private readonly trials: SupportedTrials
   private readonly questionTrials: SupportedTrials
   private current: CaseId = { workload: '', seed: '', index: 0 }
-  /** The latest case that has made a node fail. */
+  /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
   private cut: CutShort | undefined
 
@@ -164,7 +188,7 @@ class Campaign {
     const onClients = (group: ClientGroup) => {
       waits.record(this.current, group)
       if (hasNodeFault(group.events)) this.faulted = this.current
-      // The case of a frozen server may not end before the run does.
+      // Log an outage right away: if the server is frozen, the run may end before the case does.
       const oracle = oracles.find(({ name }) => name === OUTAGE_ORACLE)
       const mismatch = outageIn(group.events, sides.subject.facts.nodes.length)
       if (oracle && mismatch) log.seen({ oracle, mismatch }, '', this.current)
@@ -199,7 +223,10 @@ class Campaign {
     return end ?? { kind: 'budget', reason: 'every case was run' }
   }
 
-  /** A subject that freezes late reaches no time limit before the run ends. It does not answer the cleanup either. */
+  /**
+   * Detects a subject that froze too late in the run for any timeout to expire. Such a subject also
+   * ignores the cleanup.
+   */
   private get frozen(): TargetLost | undefined {
     const isMeant = this.faulted === this.current
     return this.options.end?.aborted && !isMeant ? this.sides.subject.frozen : undefined
@@ -248,14 +275,17 @@ class Campaign {
     const { findings, shares, options } = this
     // On a slow server, one finished reduction is worth more than several abandoned ones.
     const shareCount = Math.min(findings.waitingCount, findings.count + 2)
-    // With --max-findings, triage is the goal of the run and has no share to keep to.
+    // With --max-findings, triage is the goal of the run, so its time is not limited.
     const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
     await findings.next(
       isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined,
     )
   }
 
-  /** Until a run has a finding, its verdict depends on triage, which may show that a mismatch is known. That gets the grace period. */
+  /**
+   * Continues triage during the grace period while the run has no finding. The verdict depends on
+   * it, because a waiting mismatch may turn out to be known.
+   */
   private async afterTime(end: CampaignEnd): Promise<CampaignEnd> {
     const { findings, options } = this
     const isUndecided = () => findings.count === 0 && findings.waitingCount > 0
@@ -285,7 +315,7 @@ class Campaign {
     return { id, ...this.known.withoutKnownReads(planOf(workload, this.options.context, seed)) }
   }
 
-  /** Runs these cases and reports them in their order, until there is a reason to stop. */
+  /** Runs the cases and reports them in order, until the campaign has to stop. */
   private async runCases(cases: PlannedCase[]): Promise<void> {
     const ran = new Map<PlannedCase, CaseRun>()
     if (cases.length > 1) await this.runTogether(cases, ran)
@@ -326,7 +356,7 @@ class Campaign {
     })
   }
 
-  /** Reports the first cases of the list as long as they agree, while others still run. */
+  /** Reports the leading cases that have finished without a mismatch, while later ones are still running. */
   private reportAgreed(cases: PlannedCase[], ran: ReadonlyMap<PlannedCase, CaseRun>): void {
     for (let next = cases[0]; next; next = cases[0]) {
       const run = ran.get(next)
@@ -356,7 +386,10 @@ class Campaign {
     this.report(planned, run, await this.judge(planned, part))
   }
 
-  /** Puts the differences of a case into the queue, also those that are hidden behind others. */
+  /**
+   * Queues a case's mismatches for triage. Reruns the rest of the case to find mismatches that an
+   * earlier one masks.
+   */
   private async judge({ id, plan }: PlannedCase, first: SupportedTrial): Promise<JudgedCase> {
     const { profile } = this.sides
     const isAsBefore = this.options.endsAsBefore?.(
@@ -396,7 +429,7 @@ class Campaign {
     this.emit(caseFinished(planned.id, trial, more))
   }
 
-  /** A wrong answer that an earlier process has seen counts, even if its case agrees now. */
+  /** Reports the mismatches that this case had before the run was resumed, even if it passes now. */
   private recall(id: CaseId, trial: Trial): void {
     const left = this.left.get(caseKey(id)) ?? []
     this.left.delete(caseKey(id))
@@ -405,7 +438,7 @@ class Campaign {
       this.findings.reportAsSeen(again, id, SEEN_BEFORE)
   }
 
-  /** A statement that ended the subject before the first case is a case of its own. */
+  /** Reports a statement that crashed the subject before the first case as a separate case. */
   private async runEarly(index: number, lost: LostConnection): Promise<void> {
     const id = { workload: EARLY_WORKLOAD, seed: this.options.seed.toString(), index }
     this.findings.begin(id)

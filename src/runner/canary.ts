@@ -7,9 +7,9 @@ import type { StateReport, StateUnavailable } from '../model/state.js'
 import type { Oracle } from '../model/verdict.js'
 
 /**
- * The canary: an answer of the subject is corrupted on purpose in a copy of real evidence, and an oracle must report
- * it. A run in which no oracle does has proved nothing. Undefined where this evidence has nothing to corrupt, or
- * nothing that these oracles judge.
+ * The canary check: corrupts a subject result in a copy of real evidence, and returns whether an
+ * oracle reports it. If none does, the run proves nothing. Returns undefined if the evidence has
+ * nothing to corrupt that these oracles judge.
  */
 export function canaryCaught(
   evidence: Evidence,
@@ -25,9 +25,9 @@ export function canaryCaught(
 }
 
 /**
- * Corrupts the evidence in three ways, so that every kind of oracle can notice: a result of the subject loses its last
- * row, the end state gets another object, and each check gets another row. A statement that was sent in two ways is
- * preferred, for the oracle that compares them.
+ * Corrupts the evidence in three ways, so that every kind of oracle can notice: one subject result
+ * loses its last row, the final state gains an object, and each check gains a row. Prefers a
+ * statement that was sent in several protocol modes, for the oracle that compares them.
  */
 function corrupt(evidence: Evidence): Evidence | undefined {
   const full = evidence.subject.records.filter(({ outcomes }) => outcomes.some(hasRows))
@@ -45,7 +45,7 @@ function corrupt(evidence: Evidence): Evidence | undefined {
   return { ...evidence, subject: { ...evidence.subject, records, state, checks } }
 }
 
-/** A check returns what is wrong, so an additional row is an additional violation. */
+/** A check returns one row per violation, so an extra row is an extra violation. */
 function withOneRowMore(record: CheckRecord): CheckRecord {
   const { outcome } = record
   if (outcome?.kind !== 'rows') return record
@@ -53,7 +53,7 @@ function withOneRowMore(record: CheckRecord): CheckRecord {
   return { ...record, outcome: { ...outcome, rows: [...outcome.rows, canary] } }
 }
 
-/** The steps whose statement was also sent in another way. */
+/** Finds the steps whose statement was also sent in another protocol mode. */
 function stepsOfSharedNames({ steps }: Plan): ReadonlySet<number> {
   const byName = new Map<string, number[]>()
   for (const [index, step] of steps.entries()) {

@@ -17,10 +17,13 @@ interface RemarkSettings {
   readonly ownWorkloads?: ReadonlySet<string>
 }
 
-/** Reports what a run sees in its cases beside the verdicts, most of it only once. */
+/**
+ * Reports observations other than verdicts: new features, incidents, workload mistakes and the
+ * canary. Most are reported only once.
+ */
 export class CaseRemarks {
   private readonly features = new Set<string>()
-  /** The forms of the statements that were reported as mistakes of a workload. */
+  /** The skeletons of the statements already reported as workload mistakes. */
   private readonly mistakes = new Set<string>()
   private canarySent = false
 
@@ -45,7 +48,10 @@ export class CaseRemarks {
     for (const incident of lossIncidents(trial, this.sides, where)) this.emit(incident)
   }
 
-  /** Reports a statement of the user's workload that must succeed and that both sides refuse, once for each form. */
+  /**
+   * Reports a statement in a user's workload that is expected to succeed but fails on both sides,
+   * once per skeleton.
+   */
   private tellMistake({ workload, index }: CaseId, trial: Trial): void {
     const broken = this.options.ownWorkloads?.has(workload) ? brokenExpectation(trial) : undefined
     const step = trial.evidence.plan.steps[broken?.stepIndex ?? -1]

@@ -10,7 +10,7 @@ import {
   type TrialContext,
 } from './refusals/supported-trials.js'
 
-/** A case whose plan is made, and that may run beside others. */
+/** A case whose plan has been generated. */
 export interface ReadyCase {
   readonly plan: Plan
 }
@@ -24,14 +24,14 @@ interface AtOnceContext<Ready> extends Omit<TrialContext, 'sides' | 'untilReache
   readonly lanes: readonly Sides[]
   readonly signal: AbortSignal
   readonly nowMs: () => number
-  /** Gives the next cases when a lane has nothing to do. It is asked as long as no case has to run by itself. */
+  /** Supplies more cases when a worker is idle. It is no longer called once a case has to run alone. */
   readonly more: () => readonly Ready[]
   readonly onRunning: (running: readonly Ready[]) => void
   readonly onDone: (ready: Ready, run: CaseRun) => void
   readonly onLost: (ready: Ready, lost: LostConnection) => void
 }
 
-/** Runs cases at the same time, but for those that must run alone. */
+/** Runs cases concurrently, and skips those that must run alone. */
 export async function runAtOnce<Ready extends ReadyCase>(
   cases: readonly Ready[],
   { lanes, signal, nowMs, more, onRunning, onDone, onLost, ...context }: AtOnceContext<Ready>,
@@ -64,7 +64,10 @@ export async function runAtOnce<Ready extends ReadyCase>(
   })
 }
 
-/** Whether no other case may run beside this one: it uses what all of them share, or has clients of its own. */
+/**
+ * Whether a plan must not run concurrently with others, because it uses shared server state or has
+ * its own clients.
+ */
 export function mustRunAlone(plan: Plan): boolean {
   return plan.clients !== undefined || exclusiveReason(plan) !== undefined
 }

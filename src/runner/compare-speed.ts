@@ -7,23 +7,27 @@ import type { Sides, TrialSettings } from '../trial/trial.js'
 
 export const SPEED_RUNS = 5
 
-/** A change counts from this factor and this difference on, if every run of one side took longer than all of the other. */
+/**
+ * A speed change needs at least this ratio and this difference between the medians. In addition,
+ * the two sides' timings must not overlap.
+ */
 const FACTOR_MIN = 1.5
 const DIFFERENCE_MS_MIN = 2
 
-/** A statement that takes clearly longer on one side; the times are medians. */
+/** A statement that is clearly slower on one side. The times are medians. */
 export interface SpeedChange {
   readonly stepIndex: number
   readonly referenceMs: number
   readonly subjectMs: number
 }
 
-/** The times of one execution, by the index of the step; NaN for a statement that failed. */
+/** The milliseconds per step in one execution, or NaN for a failed statement. */
 export type StepTimes = readonly number[]
 
 /**
- * Executes the plan of a trial several times on each side in turns, and finds the statements that are clearly slower or faster.
- * Those that ran into their time limit in the trial are not repeated: each would take the whole limit again.
+ * Runs a trial's plan several times on each side, alternating, and finds the statements that are
+ * clearly slower or faster. Statements that timed out in the trial are skipped, because each would
+ * take the full timeout again.
  */
 export async function compareSpeed(
   { plan: whole, reference, subject }: Evidence,
@@ -35,7 +39,7 @@ export async function compareSpeed(
   const plan = { ...whole, steps: kept.map((index) => whole.steps[index] as Step) }
   const times = { reference: [] as StepTimes[], subject: [] as StepTimes[] }
   for (let run = 0; run < SPEED_RUNS; run += 1) {
-    // Each side is first in every other turn, because the first one may find the machine in another state.
+    // Alternate the order, because the side that runs first may see different machine conditions.
     const order =
       run % 2 === 0 ? (['reference', 'subject'] as const) : (['subject', 'reference'] as const)
     for (const side of order) times[side].push(await timesOf(plan, sides[side], settings))
@@ -75,7 +79,7 @@ export function speedChanges(
     const [left, right] = [reference, subject].map((runs) =>
       runs.map((times) => times[stepIndex] ?? 0).toSorted((one, other) => one - other),
     ) as [number[], number[]]
-    // An error comes at once, which does not make the statement faster.
+    // A statement that fails quickly is not faster.
     if ([...left, ...right].some(Number.isNaN)) return []
     const [referenceMs, subjectMs] = [medianOf(left), medianOf(right)]
     const [fast, slow] = referenceMs < subjectMs ? [left, right] : [right, left]

@@ -1,13 +1,13 @@
 export interface Lanes<Item, Lane> {
   readonly lanes: readonly Lane[]
   readonly signal: AbortSignal
-  /** Further items for a lane that has nothing to do; none where all are done. */
+  /** Supplies more items when a worker is idle. Returns an empty list if none are left. */
   readonly more?: () => readonly Item[]
 }
 
 /**
- * Hands items to the lanes in order, each to the next free one, until all are done or `signal` is aborted. After an
- * error no other item begins, and the error is thrown when no lane works any more.
+ * Hands each item, in order, to the next free worker, until all are done or `signal` is aborted.
+ * After an error, no new item starts, and the error is thrown once all workers have finished.
  */
 export async function eachInLanes<Item, Lane>(
   items: readonly Item[],

@@ -3,8 +3,8 @@ import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
 import { placeholdersIn } from '../sql/placeholders.js'
 
 /**
- * Why a plan needs exclusive access to an endpoint: it changes or reads what all plans share, such as the attached
- * databases, or it depends on timing. Undefined where other plans may run at the same time.
+ * Returns why a plan needs exclusive access to an endpoint: it uses shared state, such as attached
+ * databases, or depends on timing. Undefined if it can run concurrently with other plans.
  */
 export function exclusiveReason({ steps }: Plan): string | undefined {
   for (const step of steps) {

@@ -1,7 +1,10 @@
 import type { Target } from '../model/target.js'
 import type { EventBody } from '../report/events.js'
 
-/** What the server has reported of itself behind the last case. Nobody knows what led there, so the run proves nothing. */
+/**
+ * Reports the problems that the server logged after the last case. Their cause is unknown, so the
+ * run cannot count as a pass.
+ */
 export async function tellLateReports(
   { log }: Pick<Target, 'log'>,
   emit: (event: EventBody) => void,

@@ -4,7 +4,7 @@ import { summarize } from '../report/summary.js'
 import { Duplicates } from '../triage/duplicates.js'
 import { caseKey, type Shard } from './schedule.js'
 
-/** What all logs of one run must have in common: without that, they have other cases. */
+/** The settings that all shards of a run must share. Otherwise they would run different cases. */
 const IN_COMMON = {
   seed: ({ seed }) => seed,
   'version of goldeneye': ({ tool }) => tool,
@@ -25,7 +25,7 @@ function shardOf(config: EventOf<'run-started'>['config']): Shard | undefined {
   return config.shard as Shard | undefined
 }
 
-/** The events of several shards as one run would have them, with their times, and the names of those that are missing. */
+/** Merges the shards' events in time order, as if they came from one run, and lists the missing shards. */
 export function mergedLog(logs: readonly Log[]) {
   const parts = logs
     .map((log) => ({ log, started: startOf(log), shard: shardOf(startOf(log).config) }))
@@ -69,7 +69,7 @@ function refuseOther(first: EventOf<'run-started'>, other: EventOf<'run-started'
   }
 }
 
-/** The shards, or runs, that nobody has run to their end. */
+/** Lists the shards, or unsharded runs, that did not finish. */
 function missingIn(
   parts: readonly {
     readonly log: Log

@@ -3,13 +3,13 @@ import { statement } from '../model/statement.js'
 import type { Scope, Target } from '../model/target.js'
 import type { Sides } from '../trial/trial.js'
 
-/** The extensions that a target has loaded, in lower case; undefined where it cannot be queried. */
+/** The lowercase names of a target's loaded extensions. Undefined if the query for them fails. */
 type LoadedExtensions = ReadonlySet<string> | undefined
 
 const ASK_TIMEOUT_MS = 30_000
 const ASK = 'SELECT lower(extension_name) FROM duckdb_extensions() WHERE loaded'
 
-/** Reads the loaded extensions of both sides, each in a scope of its own. Throws TargetLost. */
+/** Reads the loaded extensions of both sides, each in a separate scope. Throws TargetLost. */
 async function extensionsOf(
   { reference, subject }: Sides,
   nextScope: () => Scope,
@@ -31,8 +31,8 @@ async function ask(target: Target, scope: Scope): Promise<LoadedExtensions> {
 }
 
 /**
- * Returns a function that tells why a file cannot run on these sides, or undefined where it can. The sides are queried
- * once, and only where a file needs an extension. Throws TargetLost.
+ * Returns a function that explains why a file cannot run on these sides, or returns undefined if it
+ * can. The sides are queried once, and only if a file needs an extension. Throws TargetLost.
  */
 export async function needsOf(
   files: readonly (FileNeeds | undefined)[],

@@ -16,7 +16,7 @@ export interface ObserveSettings {
   readonly nextScope: () => Scope
 }
 
-/** What was observed, and the milliseconds that the case took without goldeneye's own queries. */
+/** An observation, and the case's duration in milliseconds excluding goldeneye's own queries. */
 export interface TimedObservation extends Observation {
   readonly ms: number
 }
@@ -42,7 +42,7 @@ export async function observePlan(
   return { records: untilCrash(records), explained: explainer.explained, ms }
 }
 
-/** Cuts the records after a crash: the answers after it say nothing about the case. */
+/** Drops the records after a crash, because they say nothing about the case. */
 function untilCrash(records: readonly StepRecord[]): readonly StepRecord[] {
   const crashAt = records.findIndex(({ outcomes }) =>
     outcomes.some((outcome) => outcome.kind === 'unknown' && outcome.reason === 'crash'),
@@ -50,7 +50,10 @@ function untilCrash(records: readonly StepRecord[]): readonly StepRecord[] {
   return crashAt < 0 ? records : records.slice(0, crashAt + 1)
 }
 
-/** The milliseconds that a plan takes without any other queries. Throws the same errors as observePlan. */
+/**
+ * Measures a plan's duration in milliseconds, without sending any extra queries. Throws the same
+ * errors as observePlan.
+ */
 export async function timePlan(
   plan: Plan,
   target: Target,
@@ -85,7 +88,10 @@ const CREATES_FROM_QUERY = /^CREATE\b[^(]*\bTABLE\b[^(]*\bAS\b/i
 
 class Explainer {
   readonly explained: string[] = []
-  /** The texts whose plan was read. Each is read once, however often and in however many ways it is sent. */
+  /**
+   * The SQL texts already explained. Each is explained once, however often and in whichever
+   * protocol mode it is sent.
+   */
   private readonly asked = new Set<string>()
   spentNs = 0n
 
@@ -108,8 +114,9 @@ class Explainer {
   }
 
   /**
-   * Reads the plan of a text with one statement right before it is sent. Where the EXPLAIN fails the transaction, the
-   * statement would have failed in the same way while it was planned, so that error is returned as its answer.
+   * Explains a single statement right before it is sent. If the EXPLAIN aborts the transaction,
+   * planning the statement would have failed the same way, so that error is returned as the
+   * statement's reply.
    */
   private async before(one: Statement, at: Moment): Promise<Reply | undefined> {
     const texts = this.newTexts(one)
@@ -119,7 +126,8 @@ class Explainer {
   }
 
   /**
-   * Reads the plans of several statements after they have run, because later ones may need what earlier ones created.
+   * Explains the statements of a batch after it has run, because later statements may need objects
+   * that earlier ones create.
    */
   private async after(one: Statement, at: Moment): Promise<void> {
     if (!isSeveral(one) || at.status !== 'I') return

@@ -1,6 +1,6 @@
 import type { Capability, Profile } from '../model/profile.js'
 
-/** A workload or an oracle, reduced to what it needs capabilities for. */
+/** The capability requirements of a workload or an oracle. */
 export interface CapabilityRequirements {
   readonly name: string
   readonly requires?: readonly Capability[]

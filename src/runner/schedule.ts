@@ -23,7 +23,7 @@ export interface Shard {
 /** Which cases of a campaign this process runs. */
 export interface Share {
   readonly shard?: Shard
-  /** By `caseKey`: those that an earlier process has run. */
+  /** The `caseKey` of each case that finished before the run was resumed. */
   readonly finished?: ReadonlySet<string>
   /** Restricts the schedule to some workloads without changing which of their cases run. */
   readonly includes?: (workload: Workload) => boolean
@@ -33,7 +33,10 @@ export function caseKey({ workload, index }: Pick<CaseId, 'workload' | 'index'>)
   return `${workload} ${index}`
 }
 
-/** `place`: of the workload among all. With it, each workload goes round the shards, and none has only slow ones. */
+/**
+ * `place` is the workload's index. The offset rotates the workloads across shards, so that no shard
+ * gets only slow ones.
+ */
 function isInShare(
   { shard: { part, of } = { part: 1, of: 1 }, finished }: Share,
   id: Pick<CaseId, 'workload' | 'index'>,
@@ -42,7 +45,7 @@ function isInShare(
   return (id.index + place + 1 - part) % of === 0 && !finished?.has(caseKey(id))
 }
 
-/** The small questions that this process asks, each as a case. */
+/** Numbers the smoke checks as cases, and returns those that this process runs. */
 export function numberedQuestions(questions: readonly Plan[], seed: bigint, share: Share) {
   return questions
     .map((plan, index) => ({ id: { workload: QUESTIONS, seed: seed.toString(), index }, plan }))
@@ -67,7 +70,7 @@ export class Schedule {
     this.again = repeated.length > 0 ? repeated : workloads
   }
 
-  /** The next cases, at most `most`; fewer or none once the limit of the campaign is reached. */
+  /** Takes up to `most` cases. Returns fewer once the campaign's case limit is reached. */
   take(most: number): readonly ScheduledCase[] {
     const taken: ScheduledCase[] = []
     const { includes = () => true } = this.share

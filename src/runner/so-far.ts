@@ -7,20 +7,21 @@ import { isUnanswered } from '../triage/unanswered.js'
 import type { Trial } from '../trial/trial.js'
 import { caseKey } from './schedule.js'
 
-/** What the log of a run says that was killed, for the process that goes on with it. */
+/** The progress of a killed run, read from its log so that another process can resume it. */
 export type RunSoFar = Readonly<ReturnType<typeof soFar>>
 
-/** Said of a finding from before the run was killed. */
+/** The note for a finding that was observed only before the run was killed. */
 export const SEEN_BEFORE = 'before the run was killed; its case agrees now'
 
 /**
- * Cases with differences that nobody may have looked into are run again: what is known by then is recognised, and the rest waits
- * in the queue as if nothing had happened.
+ * Reads a run's progress from its log. Cases whose mismatches may not have been triaged run again:
+ * mismatches that are known by then are recognized, and the rest are queued as usual.
  */
 export function soFar(whole: readonly RunEvent[]) {
   const log = dropUntriaged(whole)
   const hasEnded = log.some(({ type }) => type === 'run-finished')
-  // A run that has ended lists what it left open, behind what earlier versions call a checkpoint.
+  // Earlier versions logged a finished run's untriaged mismatches before a final checkpoint, so its
+  // checkpoints are ignored.
   const settled = hasEnded ? -1 : log.findLastIndex(({ type }) => type === 'checkpoint')
   const open = of(log.slice(settled + 1), 'mismatch-seen')
   const again = new Set(open.map(caseKey))
@@ -34,13 +35,16 @@ export function soFar(whole: readonly RunEvent[]) {
   }
   const events = log.filter(isKept).map((event, seq) => ({ ...event, seq }))
   return {
-    /** What stays of the log. */
+    /** The events to keep in the log. */
     events,
-    /** By `caseKey`: the cases that need not be run again. */
+    /** The `caseKey` of each case that need not run again. */
     finished: new Set(of(events, 'case-finished').map(caseKey)),
-    /** The number of the last finding; those of a killed shard are missing among them. */
+    /** The highest finding number. The numbers can have gaps, where a killed shard's findings are missing. */
     opened: Math.max(0, ...found.map(({ finding }) => Number(finding.replaceAll(/\D/g, '')))),
-    /** By `caseKey`: wrong answers that nobody has looked into. A lost connection proves less, as the killed run may have ended it. */
+    /**
+     * Untriaged wrong results, by `caseKey`. Lost connections are excluded, because killing the run
+     * may have caused them.
+     */
     left: groupBy(
       open.filter((seen) => isLeft(seen, log)),
       caseKey,
@@ -72,7 +76,10 @@ function isLeft(seen: EventOf<'mismatch-seen'>, log: readonly RunEvent[]): boole
   return !isFollowed && !isUnanswered(seen.mismatch as Mismatch)
 }
 
-/** The trial with a mismatch that an earlier run of the case has shown; undefined where its statement is not sent any more. */
+/**
+ * Returns the trial with a mismatch from an earlier run of the same case. Undefined if that
+ * statement is no longer sent.
+ */
 export function asSeenIn(
   trial: Trial,
   { mismatch, oracle: name, statement }: EventOf<'mismatch-seen'>,

@@ -19,7 +19,10 @@ import { execute, type Sides, type Trial, type TrialSettings, tryPlan } from '..
 import { parseDuckType } from '../../types/duck-type.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 
-/** A statement that changes with another version, and how. Statements with the same `what` have the same cause. */
+/**
+ * A statement whose result differs between two versions. `what` describes the change, and is equal
+ * for statements with the same cause.
+ */
 export interface ChangedStep {
   readonly stepIndex: number
   readonly what: string
@@ -27,11 +30,17 @@ export interface ChangedStep {
 
 export interface ChangesSearch extends LookBehind {
   readonly known: KnownDifferences
-  /** The causes of the findings, for what a statement alone does not tell: the operator or function that has other values. */
+  /**
+   * The causes of the findings. They supply what a statement alone does not reveal: which operator
+   * or function changed its result.
+   */
   readonly causes?: readonly KnownMatch[]
 }
 
-/** All statements of a case that change, those behind other changes included. Throws TargetLost and Interrupted. */
+/**
+ * Finds every changed statement of a case, including those masked by earlier changes. Throws
+ * TargetLost and Interrupted.
+ */
 export async function allChanges(plan: Plan, search: ChangesSearch) {
   const changes = new Map<number, string>()
   const first = await runAgain(plan, search)
@@ -49,7 +58,7 @@ export async function allChanges(plan: Plan, search: ChangesSearch) {
   })
   const changed = [...changes].map(([stepIndex, what]) => ({ stepIndex, what }))
   const differing = differingSteps(first.evidence, search.sides.profile)
-  // They differ only because of what has changed before them.
+  // The `following` steps differ only as a consequence of earlier changes.
   return { changed, following: differing.filter((index) => !changes.has(index)) }
 }
 
@@ -58,7 +67,10 @@ export interface BehindAccepted {
   readonly seen: readonly KnownOccurrence[]
 }
 
-/** The case without the accepted differences from which others may follow. Throws TargetLost and Interrupted. */
+/**
+ * Returns the plan without the known differences that could cause further mismatches. Throws
+ * TargetLost and Interrupted.
+ */
 export async function behindAccepted(first: Trial, search: ChangesSearch): Promise<BehindAccepted> {
   const seen = new Map<string, KnownOccurrence>()
   const last = await lookBehind(first, search, ({ trial }) =>
@@ -81,7 +93,10 @@ interface StepMismatch {
   readonly mismatch: Mismatch
 }
 
-/** The mismatches of statements. Those of the end state belong to no line. */
+/**
+ * Lists the mismatches of statements. Final-state mismatches are omitted because they have no
+ * source line.
+ */
 function stepMismatches({ evidence, verdicts }: Trial): readonly StepMismatch[] {
   const judged = verdicts.flatMap(({ oracle, verdict }) =>
     mismatchesIn(verdict)
@@ -91,7 +106,10 @@ function stepMismatches({ evidence, verdicts }: Trial): readonly StepMismatch[] 
   return [...judged, ...alike(judged, evidence)]
 }
 
-/** Further errors with the message of a mismatch, so that a change in every line takes no run for each. */
+/**
+ * Finds further steps that fail with the same message as a mismatch, so that a change affecting
+ * every line does not cost one rerun per line.
+ */
 function alike(judged: readonly StepMismatch[], evidence: Evidence): readonly StepMismatch[] {
   const seen = new Set(judged.map(({ mismatch }) => mismatch.stepIndex))
   const byText = new Map(
@@ -107,7 +125,10 @@ function alike(judged: readonly StepMismatch[], evidence: Evidence): readonly St
   })
 }
 
-/** How a step differs where the subject alone fails, or where its error alone aborts the transaction. */
+/**
+ * Returns `outcome` if only the subject fails at this step, and `status` if both fail but only the
+ * subject aborts the transaction.
+ */
 function newErrorAt({ reference, subject }: Evidence, stepIndex: number) {
   const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
   if (right?.outcomes.at(-1)?.kind !== 'error') return undefined
@@ -124,7 +145,10 @@ function keyOf(
   return differenceKeyOf(oracle, mismatch, { evidence: on.trial.evidence, types })
 }
 
-/** The steps with different answers, those included that may differ only because of an earlier one. */
+/**
+ * Lists the steps whose results differ, including those that may only be a consequence of an
+ * earlier difference.
+ */
 export function differingSteps(evidence: Evidence, profile: Profile): readonly number[] {
   const { plan, reference, subject } = evidence
   return [...plan.steps.keys()].filter((stepIndex) => {
@@ -146,24 +170,28 @@ export interface LookBehind {
   readonly isOver: () => boolean
 }
 
-/** A step of the case, or what was put in its place: then `index` is undefined. */
+/** A step of the original case, or its replacement, in which case `index` is undefined. */
 interface Item {
   readonly step: Step
   readonly index: number | undefined
 }
 
-/** More runs than this would say little about a file that changes everywhere. */
+/** The maximum number of runs. More would add little for a file in which everything changes. */
 const RUNS_MAX = 60
 
-/** One run of a case. `indexOf` gives the place of a step in the whole case, where the step belongs to it. */
+/**
+ * One run of a case. `indexOf` maps a step index to the original case, and returns undefined for a
+ * replacement step.
+ */
 export interface RunBehind {
   readonly trial: Trial
   readonly indexOf: (stepIndex: number) => number | undefined
 }
 
 /**
- * Runs a case again behind its differences until `see` chooses none, and gives the last run. Each chosen step is left out, or
- * replaced by a literal with what it writes in the reference, so that the next ones find the same state on both sides.
+ * Reruns a case without the mismatches that `see` selects, until it selects none, and returns the
+ * last run. Each selected step is dropped, or replaced by a statement that writes the reference's
+ * rows as literals, so that later steps see the same state on both sides.
  */
 export async function lookBehind(
   first: Trial,
@@ -192,7 +220,7 @@ async function withSameState(
   { differing, trial }: { readonly differing: ReadonlySet<number>; readonly trial: Trial },
   how: LookBehind,
 ): Promise<readonly Item[]> {
-  // Only what the user's own statement writes is written again: a literal that differs itself is given up.
+  // Only the user's own writes get a replacement. A replacement that also differs is dropped.
   const isWrite = (at: number) =>
     differing.has(at) && items[at]?.index !== undefined && succeeds(trial.evidence, at)
   const written = items.map(({ step }, at) => (isWrite(at) ? writtenBy(step) : undefined))
@@ -230,7 +258,10 @@ const CREATES = 'CREATE(?: OR REPLACE)?(?: TEMP(?:ORARY)?)? (?:TABLE|VIEW)(?: IF
 const CHANGES = String.raw`INSERT(?: OR \w+)? INTO|UPDATE|DELETE FROM|MERGE INTO|TRUNCATE(?: TABLE)?|COPY`
 const WRITES = new RegExp(`^(?<verb>${CREATES}|${CHANGES}) (?<name>${NAME})(?: |$)`, 'i')
 
-/** What a step writes; undefined where it writes no table or view, or where that is not clear. */
+/**
+ * For a step that writes a table or view, returns a query for its rows and a function that
+ * recreates it from them. Undefined if no such target is recognized.
+ */
 export function writtenBy(step: Step) {
   if (step.kind !== 'statement') return undefined
   const words = significantTokens(step.statement.sql).map(({ text }) => text)
@@ -243,7 +274,7 @@ export function writtenBy(step: Step) {
   }
 }
 
-/** The step with another text in place of its own, sent in the plainest way. */
+/** Builds a step that sends `sql` as a simple query in the session of `step`. */
 export function saying(step: Step, sql: string): Step {
   return { kind: 'statement', session: step.session, statement: statement(sql) satisfies Statement }
 }

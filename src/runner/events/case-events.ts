@@ -14,7 +14,7 @@ import { type Hashed, hashesOf } from './hashes.js'
 
 export type CaseStatementCounts = Readonly<ReturnType<typeof countStatements>>
 
-/** Without a reference, it counts by the subject's answers alone. */
+/** Counts statements by outcome. Without a reference, only the subject's results are used. */
 export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>) {
   const { reference, subject: other } = evidence
   let [statements, executedOnBoth, failedOnBoth] = [0, 0, 0]
@@ -45,7 +45,7 @@ export function sumOf(all: readonly CaseStatementCounts[]): CaseStatementCounts 
   }))
 }
 
-/** Statements that goldeneye did not send, because they could change more than the case. */
+/** Lists the statements that goldeneye blocked because they could change objects outside the case. */
 export function keptBack({ subject }: Evidence): readonly CountedReason[] {
   return subject.records
     .flatMap(({ outcomes }) => outcomes)
@@ -64,9 +64,9 @@ export function caseFinished(
     readonly newFeatures: readonly string[]
     readonly alone?: boolean
     readonly because?: string
-    /** The kind of mismatch that the case once showed and that is fixed now. */
+    /** The kind of mismatch that the case used to reproduce and that is now fixed. */
     readonly mended?: string
-    /** Whether statements of the case may have been kept because they fail. */
+    /** Whether the case may contain failing statements on purpose. */
     readonly mayFail?: boolean
     readonly skipped?: readonly CountedReason[]
     readonly simplified?: readonly CountedReason[]
@@ -108,7 +108,10 @@ export function caseFinished(
   }
 }
 
-/** A statement with such an error was never executed. Others, such as a violated constraint, show what a side does with data. */
+/**
+ * Error classes that mean the statement never ran. Others, such as a constraint violation, do show
+ * how a side handles data.
+ */
 const NEVER_EXECUTED: ReadonlySet<ErrorClass> = new Set([
   'parser',
   'binder',
@@ -118,7 +121,10 @@ const NEVER_EXECUTED: ReadonlySet<ErrorClass> = new Set([
   'not-sent',
 ])
 
-/** The errors, without names and numbers, of statements that neither side executed although the case expects it. */
+/**
+ * Counts the statements that were expected to run but that neither side executed, grouped by error
+ * message with names and numbers masked.
+ */
 export function failuresOf(
   { plan, reference, subject }: Evidence,
   steps?: ReadonlySet<number>,

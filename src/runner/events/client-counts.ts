@@ -45,19 +45,23 @@ function becameOf({ end, expected, outcome, request }: AnsweredWrite): string {
   if (end === 'done') return 'acknowledged'
   if (end === 'refused' && expected.kind === 'violates')
     return 'refused (they violate a constraint)'
-  // What ended a pipeline is the last answer to it.
+  // A write without its own outcome was skipped because of the last failure in its pipeline.
   const last = outcome ?? request.outcomes.findLast((one) => !isSuccess(one))
   const because = last ? inShort(last) : 'no answer'
   return `${end === 'unknown' ? 'of unknown end' : end} (${because})`
 }
 
-/** What became of connections, and of statements in them that were not done and not announced as writes. */
+/**
+ * Counts connection attempts by outcome, and the failed statements of those sessions other than
+ * announced writes.
+ */
 function connectionsIn(
   events: readonly ClientEvent[],
   writes: readonly AnsweredWrite[],
 ): readonly CountedOnce[] {
   const announced = new Set(writes.map(({ request }) => request))
-  // A node that is made to fail refuses connections, which does not mean that the endpoint is full.
+  // A node with an injected fault refuses connections, which does not mean that the endpoint is at
+  // its connection limit.
   const hasFaults = events.some(({ kind }) => kind === 'fault')
   const connections = hasFaults ? 'connections around faults' : 'connections'
   const connecting = new Set(
@@ -71,7 +75,7 @@ function connectionsIn(
       const because = isSuccess(outcome) ? 'opened' : `not opened (${inShort(outcome)})`
       return [{ what: connections, because }]
     }
-    // Whoever does not expect success asks what the endpoint can do.
+    // A statement without `expect` only probes what the endpoint supports.
     if (event.statement.expect === undefined) return []
     const failed = event.outcomes.find((outcome) => !isSuccess(outcome))
     if (!failed || announced.has(event)) return []
@@ -83,7 +87,10 @@ function connectionsIn(
 
 type CountedOnce = Pick<CountedReason, 'what' | 'because'>
 
-/** Why there was no success, without names and numbers. The address of a silent endpoint stays: it may be one of several. */
+/**
+ * Summarizes a failure, with placeholders and numbers masked. The address of an unresponsive
+ * endpoint is kept, because there may be several.
+ */
 export function inShort(outcome: Outcome): string {
   const sqlstate = outcome.kind === 'error' ? `${outcome.sqlstate ?? 'no SQLSTATE'}: ` : ''
   const said = outcome.kind === 'unknown' ? outcome.detail : messageOf(outcome)

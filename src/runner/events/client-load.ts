@@ -9,14 +9,14 @@ export interface WaitedGroup extends Pick<ClientGroup, 'ownLoad'> {
   readonly sessions: number
 }
 
-/** Undefined where no client connects by itself. */
+/** Collects the waits of a client group. Undefined if no client manages its own connections. */
 export function waitedBy({ events, ownLoad }: Omit<ClientGroup, 'at'>): WaitedGroup | undefined {
   const waits = waitsOf(events, ownLoad)
   if (!waits.some(({ what }) => what === CONNECT)) return undefined
   return { waits, ownLoad, sessions: new Set(waits.map(({ session }) => session)).size }
 }
 
-/** Undefined where no client connects by itself. */
+/** Summarizes the load of the largest client group. Undefined if no client manages its own connections. */
 export function clientLoad({ clients, ownLoads = [] }: Concurrent): ClientLoad | undefined {
   const groups = clients.flatMap((events, at) => {
     return waitedBy({ events, ownLoad: ownLoads[at] ?? { pauses: [], memoryBytesMax: 0 } }) ?? []

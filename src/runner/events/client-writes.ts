@@ -21,12 +21,12 @@ import { beginningOf } from './client-load.js'
 
 type WriteEnd = FactsOf<'faults-caused'>['sessions'][number]['writes'][number]['end']
 
-/** A write of a client, or a transaction that writes. */
+/** A client's write statement, or a transaction that writes. */
 export interface ClientWrite {
   readonly request: ClientStatement
   readonly end: WriteEnd
   readonly rows: readonly RowChange[]
-  /** By which a transaction is found among all commits. */
+  /** The key that identifies the transaction in the commit order. */
   readonly key: string | undefined
   /** The counter that the write added 1 to, and the result that it returned. */
   readonly increment?: { readonly counter: string; readonly result: number }
@@ -38,7 +38,10 @@ const ENDS = {
   unknown: 'unknown',
 } as const satisfies Record<AnsweredWrite['end'] | NonNullable<Attempt['end']>, WriteEnd>
 
-/** In the order in which they ended. A write that has to be refused is left out: it says nothing about a cluster. */
+/**
+ * Lists writes in completion order. Writes that are meant to be rejected are omitted, because they
+ * say nothing about durability.
+ */
 export function clientWrites(events: readonly ClientEvent[]): readonly ClientWrite[] {
   const writes = writesIn(events).flatMap(
     ({ expected, end, request, outcome }): readonly ClientWrite[] => {
@@ -77,7 +80,10 @@ function findCommit({ steps }: Transaction): ClientStatement | undefined {
   return end?.statement.sql === 'ROLLBACK' ? undefined : end
 }
 
-/** The acknowledged writes of a case with faults that are not there afterwards; undefined where nobody could look. */
+/**
+ * For a case with injected faults, counts the acknowledged writes that are missing afterwards.
+ * Undefined if the final data could not be read.
+ */
 export function lostWrites(clients: readonly (readonly ClientEvent[])[]) {
   const events = clients.find((group) => group.some(({ kind }) => kind === 'fault'))
   if (!events) return undefined
@@ -124,7 +130,7 @@ function lostCommits(writes: readonly ClientWrite[], { commits }: TellsOrder) {
   return writes.filter(({ key }) => key !== undefined && !there.has(key))
 }
 
-/** A row that is as it was before some of its writes has lost these. */
+/** Finds lost row changes. If a row still has an earlier value, all later writes to it were lost. */
 function lostChanges(
   writes: readonly ClientWrite[],
   found: ReadonlyMap<string | null | undefined, string | null | undefined>,

@@ -11,10 +11,13 @@ import { type ClientWrite, clientWrites } from './client-writes.js'
 type CausedFaults = FactsOf<'faults-caused'>
 type Written = CausedFaults['sessions'][number]['writes'][number]
 
-/** Writes of one kind are parted by a pause of this share of the whole time. A picture shows no shorter one. */
+/**
+ * A pause longer than this fraction of the total time starts a new span of writes. Shorter pauses
+ * would be invisible in the chart.
+ */
 const PAUSE_SHARE = 0.005
 
-/** Undefined where the clients have caused no faults. */
+/** Builds the `faults-caused` event. Undefined if the clients injected no faults. */
 export function faultsCaused(
   { workload, index }: CaseId,
   { at, events }: Pick<ClientGroup, 'at' | 'events'>,
@@ -64,7 +67,10 @@ function leadersIn(events: readonly ClientEvent[], sinceMs: Clock): CausedFaults
   )
 }
 
-/** The longest time without an acknowledged write that touches this one. `ms` is missing where no write came afterwards. */
+/**
+ * Finds the longest gap between acknowledged writes that overlaps the given interval. `ms` is
+ * absent if writes never resumed.
+ */
 function longestSilence(acknowledged: readonly number[], fromMs: number, untilMs: number) {
   let longest: { readonly atMs: number; readonly ms?: number } | undefined
   let before = 0

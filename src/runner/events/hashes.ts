@@ -9,16 +9,17 @@ import type { EventOf } from '../../report/events.js'
 
 export interface Hashed {
   readonly profile: Profile
-  /** As it was generated, also where the endpoint refuses a part of it; by default as it was run. */
+  /** The plan as generated, including parts that the endpoint rejects. Default: the plan as executed. */
   readonly plan?: Plan
 }
 
-/** Hexadecimal digits: enough to tell the cases of all releases apart. */
+/** The hash length in hexadecimal digits, enough to distinguish the cases of all releases. */
 const DIGITS = 16
 
 /**
- * What one seed gives again each time: the plan, what the subject answers in lockstep, and the state that is left on its nodes,
- * of which there is one where they agree. What the oracles do not compare, because it changes from run to run, is left out.
+ * Hashes the parts of a case that a seed reproduces exactly: the plan, the subject's results in
+ * lockstep, and the final state of its nodes (one hash if they agree). Nondeterministic data, which
+ * the oracles do not compare either, is excluded.
  */
 export function hashesOf(
   evidence: Evidence,
@@ -27,7 +28,7 @@ export function hashesOf(
   const { concurrent, subject, unrepeated } = evidence
   const { sessions, steps, clients } = plan
   const planned = digestOf([sessions, steps, clients])
-  // Clients at once come in another order each time.
+  // Concurrent clients interleave differently in each run.
   if (concurrent) return { plan: planned, states: [] }
   const answers = subject.records.map((record) => said(record, evidence, profile))
   const states = subject.state.flatMap((node) => {

@@ -19,8 +19,9 @@ const DIGEST_LENGTH = 16
 const WITHHELD = 'withheld'
 
 /**
- * Removes every value from a run's events before they are written. All digests of a run use one key that is not stored: they can
- * be compared inside of a report, but nobody can find a value by trying.
+ * Removes all data values from a run's events before they are written. All digests in a run share
+ * one key that is never stored, so they can be compared within a report but not reversed by
+ * guessing.
  */
 export class Redactor {
   private readonly swap: NumberReplacer
@@ -42,7 +43,7 @@ export class Redactor {
       case 'case-finished':
         return {
           ...event,
-          // Whoever guesses all values of a case could see that they are right.
+          // These hashes have no key, so they would confirm a correct guess of a case's values.
           hashes: undefined,
           verdicts: event.verdicts.map(withoutReason),
           skipped: event.skipped?.map((one) => ({ ...one, because: withoutQuoted(one.because) })),
@@ -85,7 +86,10 @@ export class Redactor {
     }
   }
 
-  /** Example: `3 rows, sha256:ab12...`. Equal answers have equal digests, whatever the order of their rows. */
+  /**
+   * Describes a result without its values, as in `3 rows, sha256:ab12...`. The digest does not
+   * depend on row order.
+   */
   answer(outcome: Outcome | undefined, columns: readonly Column[]): string {
     if (!outcome) return 'not reached'
     switch (outcome.kind) {
@@ -102,7 +106,7 @@ export class Redactor {
     }
   }
 
-  /** Adds a digest for each answer of the reduced case to the events of a finding. */
+  /** Adds a digest of each result of the reduced case to a finding's events. */
   finding(events: readonly EventBody[], evidence: Evidence): readonly EventBody[] {
     return events.map((event) =>
       event.type === 'finding-closed' ? { ...event, steps: this.steps(event, evidence) } : event,
@@ -188,12 +192,12 @@ function withoutReason<T extends { readonly because?: string }>(verdict: T): T {
   return verdict.because === undefined ? verdict : { ...verdict, because: WITHHELD }
 }
 
-/** Names an error by its class alone: its message may repeat a value. */
+/** Reduces an error to its class, because its message may quote a value. */
 function withoutMessage(text: string): string {
   return text.replace(/(\berror [a-z-]+(?: [0-9A-Z]{5})?): .*$/s, '$1')
 }
 
-/** Says why something was left out without what it quotes: an error or a statement may repeat a value. */
+/** Masks the quoted parts of a reason, because an error message or statement may contain a value. */
 function withoutQuoted(text: string): string {
   return text.replaceAll(/'(?:[^']|'')*'|"(?:[^"]|"")*"/g, "'...'")
 }
@@ -201,7 +205,7 @@ function withoutQuoted(text: string): string {
 const SAID =
   /^(?:not reached|done|\d+ rows?(?: changed|, sha256:[0-9a-f]+)?|error [a-z-]+(?: [0-9A-Z]{5})?|protocol violation|unknown \([a-z-]+\))$/
 
-/** Keeps only the parts of an answer that hold no value. */
+/** Keeps only the parts of a result description that contain no values. */
 function saidOnly(answer: string): string {
   return answer
     .split('; ')

@@ -8,19 +8,19 @@ import { inShort } from './client-counts.js'
 import { beginningOf, loadOf, waitedBy } from './client-load.js'
 import { faultsCaused } from './faults-caused.js'
 
-/** The most waits in one event. DuckDB reads JSON objects of up to 16 MB. */
+/** The maximum number of waits per event. DuckDB reads JSON objects of up to 16 MB. */
 const GROUP_WAITS_MAX = 100_000
-/** The most waits of a whole run, because its reports hold all events in memory. */
+/** The maximum number of waits per run, because reports hold all events in memory. */
 const RUN_WAITS_MAX = 400_000
-/** Waits that are as long as this share of all are recorded in any case. */
+/** Waits at or above this quantile are always kept when sampling. */
 const LONG_SHARE = 0.99
 
 export class WaitRecorder {
   private left = RUN_WAITS_MAX
 
-  /** The case in which the endpoint was last seen to answer nobody. */
+  /** The latest case in which the endpoint stopped responding to all sessions. */
   private silentIn: string | undefined
-  /** The case in which connections were last not opened, and how many sessions there were then. */
+  /** The latest case in which connections were refused, and its number of sessions. */
   private refusing: { readonly where: string; readonly sessions: number } | undefined
 
   constructor(
@@ -36,7 +36,7 @@ export class WaitRecorder {
     if (!waited) return
     const where = `${workload} #${index}`
     const isSilent = this.tellSilence(where, waited.waits)
-    // A node that is made to fail refuses connections.
+    // Refused connections are expected if a fault was injected.
     if (!isSilent && !caused) this.tellRefusals(where, waited.waits)
     const chosen = thinned(waited.waits)
     const waits = chosen.length > this.left ? [] : chosen
@@ -52,7 +52,10 @@ export class WaitRecorder {
     })
   }
 
-  /** An endpoint that has ended may not be asked for anything after this case. */
+  /**
+   * Reports that the endpoint stopped responding. It may never be contacted after this case, so
+   * nothing else would notice.
+   */
   private tellSilence(where: string, waits: readonly ClientWait[]): boolean {
     const because = lastWordsOf(waits)
     if (because === undefined) return false
@@ -61,14 +64,18 @@ export class WaitRecorder {
     return true
   }
 
-  /** Without this, a full server would seem to have stood a storm of all sessions. */
+  /**
+   * Reports refused connections. Otherwise a server at its connection limit would appear to have
+   * handled all sessions.
+   */
   private tellRefusals(where: string, waits: readonly ClientWait[]): void {
     const connects = waits.filter((one) => one.what === CONNECT && !isCut(one))
     const refused = connects.flatMap(({ outcome }) =>
       outcome && !isSuccess(outcome) ? [inShort(outcome)] : [],
     )
     const sessions = new Set(waits.map(({ session }) => session)).size
-    // A few sessions come before the storm. That one of them was refused says nothing of the storm itself.
+    // A few sessions run before the storm. A refusal among them must not suppress the report for
+    // the storm itself.
     const told = this.refusing?.where === where ? this.refusing.sessions : 0
     if (refused.length === 0 || sessions <= told) return
     this.refusing = { where, sessions }
@@ -83,7 +90,10 @@ export class WaitRecorder {
   }
 }
 
-/** Why the last request was not answered, if it began after the last answer to anybody. One closed session does not show that the server is silent. */
+/**
+ * Returns why the last request got no response, if it started after the server's last response to
+ * any session. A single closed session does not count as silence.
+ */
 function lastWordsOf(waits: readonly ClientWait[]): string | undefined {
   const answeredNs = latestOf(waits.filter(isAnswered).map((one) => one.completedNs))
   const { outcome, what } = waits.findLast((one) => one.invokedNs > answeredNs && !isCut(one)) ?? {}
@@ -92,7 +102,7 @@ function lastWordsOf(waits: readonly ClientWait[]): string | undefined {
   return isOfAll ? outcome.detail : undefined
 }
 
-/** An endpoint that stops a statement when the time of the run is over has answered, too. */
+/** A statement that was sent and then cut off by the run's deadline also counts as answered. */
 function isAnswered(wait: ClientWait): boolean {
   const { outcome } = wait
   return outcome?.kind !== 'unknown' || (isCut(wait) && outcome.isSent !== false)
@@ -102,7 +112,7 @@ function isCut({ outcome }: ClientWait): boolean {
   return outcome?.kind === 'unknown' && outcome.isCut === true
 }
 
-/** All waits; where they are too many, the long ones and a share of the others. */
+/** Returns all waits or, if there are too many, the longest ones and a sample of the rest. */
 function thinned(waits: readonly ClientWait[]): readonly ClientWait[] {
   const every = Math.ceil(waits.length / GROUP_WAITS_MAX)
   if (every <= 1) return waits

@@ -28,7 +28,7 @@ const schema = z.strictObject({
 export type WordCounts = readonly [sent: number, failed: number, news: number]
 
 export interface Guidance {
-  /** How often the user wants statements with a word, compared with others. A run takes them over as they are. */
+  /** User-defined relative frequencies for statements that contain a word. A run never changes them. */
   readonly weights: Readonly<Record<string, number>>
   readonly words: Readonly<Record<string, WordCounts>>
   readonly plans: readonly string[]
@@ -52,7 +52,7 @@ export function readGuidance(path: string): Guidance {
   )
 }
 
-/** One line for each word, so that a change of the file can be read. */
+/** Prints one word per line, to keep diffs readable. */
 export function printGuidance(guidance: Guidance): string {
   const head = { goldeneye: `${GUIDANCE.kind} ${GUIDANCE.format}` }
   return `${printByLine({ ...head, ...guidance }, 2)}\n`

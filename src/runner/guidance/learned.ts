@@ -22,7 +22,10 @@ export class Learned {
     this.errors = new Set(before.errors)
   }
 
-  /** The sides of which one is also asked for query plans: the reference, if there is one. */
+  /**
+   * Wraps one side so that it also collects query plans: the reference if there is one, otherwise
+   * the subject.
+   */
   asking(sides: Sides): Sides {
     const around = (target: Target) => this.queryPlans.around(target)
     return isAbsent(sides.reference.facts)
@@ -59,7 +62,10 @@ export class Learned {
     }
   }
 
-  /** A word that no statement had, and how it would have had an effect: keywords are in capitals, functions are not. */
+  /**
+   * Formats a word that never occurred, with a hint if only its case is wrong: keywords are
+   * uppercase and functions lowercase.
+   */
   private asWritten(word: string): string {
     const other = [word.toUpperCase(), word.toLowerCase()].find((one) => this.words.has(one))
     return other === undefined ? word : `${word} (write ${other})`
@@ -93,7 +99,7 @@ export class Learned {
           names: functions.filter((one) => !isAnswered(one)),
         },
         {
-          what: 'words with a weight', // A misspelt one would have no effect, and nobody would know.
+          what: 'words with a weight', // A misspelled word would otherwise be ignored silently.
           of: weighted.length,
           names: weighted.filter((one) => !this.words.has(one)).map((one) => this.asWritten(one)),
         },

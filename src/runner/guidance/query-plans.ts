@@ -12,7 +12,10 @@ interface PlanNode {
   readonly extra_info: Readonly<Record<string, unknown>>
 }
 
-/** The operators in an answer of EXPLAIN (FORMAT json), without names and literals; undefined for a text that is no plan. */
+/**
+ * Extracts the operator tree from EXPLAIN (FORMAT json) output, without names or literals.
+ * Undefined if the text is not a plan.
+ */
 export function operatorsOf(explained: string): string | undefined {
   try {
     const [tree] = JSON.parse(explained) as PlanNode[]
@@ -27,13 +30,13 @@ function operators({ name, children, extra_info: info }: PlanNode): string {
   return `${name}${join}(${children.map(operators).join()})`
 }
 
-/** Enough to tell some thousand plans apart. */
+/** Long enough to distinguish several thousand plans. */
 const HASH_LENGTH = 10
 
 export class QueryPlans {
   private readonly bySql = new Map<string, string>()
 
-  /** The hash of a query's plan; undefined where there is none. It is given once, because a run has very many queries. */
+  /** Returns the hash of a query's plan, if there is one, and forgets it to keep memory bounded. */
   take(sql: string): string | undefined {
     const plan = this.bySql.get(sql)
     this.bySql.delete(sql)
@@ -65,7 +68,10 @@ export class QueryPlans {
   }
 }
 
-/** A failed EXPLAIN must not end a transaction of the case. */
+/**
+ * Only single queries outside transactions qualify, because a failed EXPLAIN would abort the case's
+ * transaction.
+ */
 function isExplainable({ sql, params, wire }: Statement, { outcomes, status }: Reply): boolean {
   if (params.length > 0 || wire?.describeOnly || status === 'T' || status === 'E') return false
   const [only, ...others] = outcomes

@@ -1,23 +1,29 @@
 import { significantTokens } from '../../sql/lexer.js'
 import type { Guidance, WordCounts } from './guidance-file.js'
 
-/** What few statements have shown says little. */
+/** The minimum number of statements before a word's statistics are trusted. */
 const SENT_MIN = 20
-/** How much more or less often than others a statement comes for what its words have shown. */
+/** The maximum factor by which learned statistics raise or lower a statement's frequency. */
 const RANGE = 4
-/** Words come together, so that what each has shown counts only in part. */
+/** Words are correlated, so each word's factor is damped by this exponent. */
 const SHARE = 0.5
-/** What an endpoint refuses is still sent at times, because it may be mended. */
+/**
+ * The minimum weight for words that the endpoint rejects. They are still sent occasionally, in case
+ * the endpoint gets fixed.
+ */
 const REFUSED_MIN = 0.05
 
 interface Weight {
-  /** How often it came with a new query plan, compared with all words. */
+  /** How often the word led to a new query plan, relative to the average word. */
   readonly news: number
   readonly accepted: number
   readonly own: number
 }
 
-/** How much a statement is wanted, from 0 to 1: much if its words often came with new query plans or were never tried. */
+/**
+ * Returns a function that scores a statement from 0 to 1. The score is high if its words often led
+ * to new query plans or are untried.
+ */
 export function weighing({ weights, words }: Guidance): (sql: string) => number {
   const all = Object.entries(words)
   const [sent, , news] = sumOf(all.map(([, counts]) => counts))
@@ -51,7 +57,10 @@ function sumOf(all: readonly WordCounts[]): WordCounts {
   return all.reduce<WordCounts>(([a, b, c], [x, y, w]) => [a + x, b + y, c + w], [0, 0, 0])
 }
 
-/** The words by which a guidance file speaks of statements: keywords and types in capitals, functions in small letters. */
+/**
+ * Extracts the words that a guidance file tracks: keywords and types in uppercase, functions in
+ * lowercase.
+ */
 export function wordsOf(sql: string): ReadonlySet<string> {
   const tokens = significantTokens(sql)
   const words = new Set<string>()

@@ -23,14 +23,14 @@ export class InputLedger {
   private statements = 0
   private transactionControl = 0
   private firstFailure: InputFailure | undefined
-  /** The last statement, which may have more steps. */
+  /** The current input statement, which may still receive more steps. */
   private open:
     | { readonly source: SourceStatement; result: StepResult; isControl: boolean }
     | undefined
 
   constructor(private readonly name: string) {}
 
-  /** Call it for the steps in order. */
+  /** Steps must be added in order. */
   addStep(step: Step, source: SourceStatement | undefined, observed: StepResult): void {
     if (step.kind !== 'statement' || !source) return
     const { sql, expect = 'ok' } = step.statement
@@ -111,7 +111,7 @@ export function accountForCase(
     lines,
     case: { header, plan },
   } = loaded
-  // A finding may be about an error.
+  // A finding's case may contain an error on purpose.
   const mayFail = header.finding !== undefined
   for (const [index, step] of plan.steps.entries()) {
     const source = sources ? sources[index] : { line: lines?.[index] ?? index + 1, mayFail }

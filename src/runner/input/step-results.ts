@@ -31,7 +31,7 @@ export class StepResults {
     this.results.set(step, { status: 'skipped', reason })
   }
 
-  /** Records the queries that a known difference keeps from being sent. */
+  /** Marks the queries that are skipped because of a known difference. */
   skipKnown(plan: Plan, known: KnownDifferences): void {
     const { kept, notSent } = known.withoutKnownReads(plan)
     if (notSent.length === 0) return

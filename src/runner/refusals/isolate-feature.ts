@@ -122,7 +122,10 @@ async function isolateResultType(
   return undefined
 }
 
-/** The step after the successful statements that it depends on, in one session and without transactions. */
+/**
+ * Builds a plan with the step and the successful statements that it depends on, in one session and
+ * without transactions.
+ */
 function extractStep({ plan, subject }: Evidence, stepIndex: number): Plan {
   const session = plan.steps[stepIndex]?.session ?? ''
   const steps = plan.steps

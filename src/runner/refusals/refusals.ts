@@ -12,14 +12,17 @@ import { isStored, StoredTypes } from './stored-types.js'
 interface Refusal {
   /** The endpoint does not support at least one of these features. */
   readonly needs: ReadonlySet<string>
-  /** The reason. `%` stands for the feature that the endpoint most likely lacks, by what is known now. */
+  /** The reason. `%` is a placeholder for the feature that is currently the most likely cause. */
   readonly because: string
   times: number
-  /** `old`: learned in an earlier run. `sure`: stays valid although each of its features has worked at times. */
+  /**
+   * `old`: learned in an earlier run. `sure`: stays in force even though each of its features has
+   * sometimes worked.
+   */
   readonly trust?: 'old' | 'sure'
 }
 
-/** After this number of lost connections, a delivery is no longer used for such statements in the run. */
+/** After this many lost connections, the run stops using a protocol mode for similar statements. */
 const LOST_BY_DELIVERY_MAX = 3
 
 export type RefusalReasons = readonly { readonly because: string; readonly count: number }[]
@@ -27,7 +30,10 @@ export type RefusalReasons = readonly { readonly because: string; readonly count
 export interface SupportedPlan {
   readonly plan: Plan
   readonly refused: RefusalReasons
-  /** Statements that are sent as simple queries, because the endpoint refuses only the planned delivery. */
+  /**
+   * Statements that are sent as simple queries, because the endpoint rejects only their planned
+   * protocol mode.
+   */
   readonly simplified: RefusalReasons
 }
 
@@ -51,7 +57,7 @@ export class Refusals {
     }))
   }
 
-  /** What is known now. Each entry lists only features that have never worked. */
+  /** The rules learned so far. Each lists only features that have never worked. */
   get all(): readonly Refused[] {
     const others = this.refusals.flatMap((refusal) => {
       const { because } = refusal
@@ -66,8 +72,8 @@ export class Refusals {
   }
 
   /**
-   * Changes the steps that need all features of a refusal. They are sent as simple queries where that needs fewer
-   * features, and are left out otherwise.
+   * Rewrites the steps that use all features of a rule. They are sent as simple queries if that
+   * avoids the rule, and are skipped otherwise.
    */
   supportedPart(plan: Plan, reference: readonly StepRecord[], isRerun = false): SupportedPlan {
     const reasons = this.refusals.map((refusal) => {
@@ -98,7 +104,10 @@ export class Refusals {
     return this.refusals.some((refusal) => isWithin(this.needsNow(refusal), needs))
   }
 
-  /** The steps after a lost connection that was not replaced say nothing about their deliveries. */
+  /**
+   * Counts lost connections by protocol mode. Stops at a loss without a reconnect, because the
+   * later steps were never sent.
+   */
   countLosses(evidence: Evidence): void {
     const { plan, subject, concurrent } = evidence
     if (concurrent) return
@@ -111,8 +120,9 @@ export class Refusals {
   }
 
   /**
-   * Gives up a delivery that never works, or whose lost connections cost the rest of their cases. One that has worked is given up only for
-   * statements like the lost ones, so that a server that hangs at a Flush still has the rest of its extended protocol tested.
+   * Disables a protocol mode that never works, or whose lost connections abort the rest of their
+   * cases. A mode that has worked is disabled only for similar statements, so that a server that
+   * hangs on Flush still has the rest of its extended protocol tested.
    */
   private countLost(delivery: Delivery, isReopened: boolean, all?: ReadonlySet<string>): void {
     const hasWorked = this.known.has(`delivery:${delivery}`)
@@ -154,7 +164,10 @@ export class Refusals {
   }
 }
 
-/** The forms of a delivery for which a server has separate code, each with its words in a report. */
+/**
+ * Lists the variants of a protocol mode for which servers have separate code, each with its
+ * description for reports.
+ */
 function formsOf(delivery: Delivery): readonly (readonly [need: string, words: string])[] {
   return [
     [`wire:${delivery} results`, 'binary results'],
@@ -190,7 +203,8 @@ function counted(counts: ReadonlyMap<string, number>): RefusalReasons {
 }
 
 /**
- * A feature may be rejected only for some arguments. As a test, the 4th, 16th, 64th, ... statement that it concerns is sent as planned.
+ * A feature may be rejected only for some arguments, so the 4th, 16th, 64th, ... matching statement
+ * is still sent as planned.
  */
 function isTriedAgain(refusal: Refusal): boolean {
   refusal.times += 1

@@ -6,14 +6,14 @@ import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
 import { statementAt } from '../../model/plan.js'
 import { isRead } from '../../sql/statement-kind.js'
 
-/** Whether only the reference executes a step, or all statements of it. */
+/** Whether the reference executed a whole step and the subject did not. */
 export function isRefusedAt(evidence: Evidence, stepIndex: number): boolean {
   return refusedAt(evidence, stepIndex) !== undefined || isMisreadAt(evidence, stepIndex)
 }
 
 /**
- * Whether the subject misunderstood a step that the reference executed. It may answer only one of several statements,
- * or take a table with a column `begin_time` for a BEGIN.
+ * Whether the subject misinterpreted a step that the reference executed. For example, it responds
+ * to only one of several statements, or mistakes a table with a `begin_time` column for a BEGIN.
  */
 export function isMisreadAt({ plan, reference, subject }: Evidence, stepIndex: number): boolean {
   const ours = reference.records[stepIndex]?.outcomes ?? []
@@ -40,8 +40,8 @@ export function isLost({ outcomes }: StepRecord): boolean {
 }
 
 /**
- * The subject's answer to a step at which only the reference succeeds. Without a reference, every step succeeds there but
- * those that are meant to fail.
+ * Returns the subject's failure at a step where only the reference succeeds. Without a reference,
+ * every step is assumed to succeed unless it is expected to fail.
  */
 function refusedAt({ plan, reference, subject }: Evidence, stepIndex: number): Outcome | undefined {
   const ours = reference.records[stepIndex]?.outcomes
@@ -51,7 +51,10 @@ function refusedAt({ plan, reference, subject }: Evidence, stepIndex: number): O
   return last && !isSuccess(last) ? last : undefined
 }
 
-/** Whether later steps may fail because this one was refused: it writes, or it has aborted its transaction. */
+/**
+ * Whether rejecting this step can make later steps fail, because it writes or because it aborted
+ * its transaction.
+ */
 export function hasFollowers({ plan, subject }: Evidence, stepIndex: number): boolean {
   const step = plan.steps[stepIndex]
   const isFailed = subject.records[stepIndex]?.status === 'E'
@@ -64,14 +67,17 @@ const OF_LANGUAGE: ReadonlySet<ErrorClass> = new Set([
 ] satisfies ErrorClass[])
 const OF_NAMES: ReadonlySet<ErrorClass> = new Set(['binder', 'catalog'] satisfies ErrorClass[])
 
-/** Objects that a plan creates. An endpoint that does not find one has lost it; that is no missing feature. */
+/**
+ * Kinds of object that a plan creates. If the endpoint cannot find one, it has lost the object,
+ * which is not a missing feature.
+ */
 const OF_THE_CASE =
   /\b(?:table|view|schema|relation|sequence|index|column|catalog|database|statement|portal)\b/i
 
-/** The function is there, and the endpoint has lost the type of an argument. */
+/** The function exists, but the endpoint lost the type of an argument. */
 const AMBIGUOUS = /best candidate function/
 
-/** What whoever runs the endpoint has forbidden. */
+/** Errors for operations that the endpoint's administrator has disallowed. */
 const FORBIDDEN = /\b(?:permission denied|configuration has been locked|in read-only mode)\b/i
 
 /** DuckDB's error for a type or function whose extension is not loaded. */

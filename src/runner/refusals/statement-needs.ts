@@ -8,23 +8,27 @@ import type { Plan, Step } from '../../model/plan.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens } from '../../sql/lexer.js'
 
-/** Every name that a text calls counts as a function, even a macro of the case, but no keyword: `FROM (`, `STDIN (`. */
+/**
+ * Treats every called name as a function, including the case's own macros, but not keywords as in
+ * `FROM (` or `STDIN (`.
+ */
 const ANY_FUNCTION = {
   has: (name: string) => !isKeyword(name) && !/^std(?:in|out)$/.test(name),
 } as unknown as FunctionNames
 
 /**
- * Features that say nothing about the endpoint: rules for comparing, the position of a parameter, and the simple
- * delivery, which every endpoint supports.
+ * Features that say nothing about the endpoint: comparison rules, parameter positions, and the
+ * simple query protocol, which every endpoint supports.
  */
 const NOT_SENT = /^compare:|beside others$|^parameter:.* (?:\d|later)$|^delivery:(?:.* )?simple$/
 
-/** Marks a step at which the reference gives an error. A server may lose connections only at such steps. */
+/** Marks a step that fails on the reference. A server may drop connections only at such steps. */
 export const FAILS = 'result:error'
 
 /**
- * The features that an endpoint needs for each step of a plan, such as `function:sum`, `cast:HUGEINT` or
- * `clause:SELECT QUALIFY`. The reference's answers add the types of results, such as `result:UUID`.
+ * Lists the features that an endpoint needs for each step of a plan, such as `function:sum`,
+ * `cast:HUGEINT` or `clause:SELECT QUALIFY`. The reference's results add result types, such as
+ * `result:UUID`.
  */
 export function needsOfSteps(
   plan: Plan,
@@ -88,8 +92,8 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 ]
 
 /**
- * Names the feature that is most likely the reason where several are new. For example, a function comes before the kind
- * of statement that calls it. Equally likely features are all named.
+ * Describes the most likely cause among several unproven features. For example, a function ranks
+ * above the kind of statement that calls it. Equally likely features are all named.
  */
 export function needText(needs: ReadonlySet<string>): string {
   for (const [pattern, words] of KINDS) {

@@ -7,7 +7,7 @@ import type { CreatedColumn } from '../../reduce/inside/shapes.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 
-/** The prefix that marks a type that cannot be stored, in the list of refused features. */
+/** The prefix that marks an unstorable type in the list of unsupported features. */
 const PREFIX = 'stored:'
 
 const CONTROL_TYPE = 'INTEGER'

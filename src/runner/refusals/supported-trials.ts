@@ -26,7 +26,10 @@ export interface TrialContext {
   readonly sides: Sides
   readonly oracles: readonly Oracle[]
   readonly settings: TrialSettings
-  /** What the endpoint refuses. Undefined where the profile is complete, so that every other refusal is a finding. */
+  /**
+   * The endpoint's unsupported features. Undefined if the profile is complete, so that any other
+   * rejection is a finding.
+   */
   readonly refusals: Refusals | undefined
   /** DuckDB's grammar, which is needed to remove columns from a case. */
   readonly grammar?: () => Promise<Grammar | undefined>
@@ -34,19 +37,20 @@ export interface TrialContext {
   readonly untilReached: <T>(act: () => Promise<T>) => Promise<T>
 }
 
-/** A trial of the part of a plan that the endpoint accepts, and what was changed for that. */
+/** A trial of the part of a plan that the endpoint supports, and the changes that were needed. */
 export interface SupportedTrial {
   readonly trial: Trial
-  /**
-   * `refused`: columns and statements that were left out. `simplified`: statements that were sent as simple queries.
-   */
+  /** `refused`: skipped columns and statements. `simplified`: statements that were sent as simple queries. */
   readonly refused: readonly CountedReason[]
   readonly simplified: readonly CountedReason[]
-  /** Earlier attempts in which an answer did not come. A hang may come and go, so the last attempt may not have it. */
+  /** Earlier attempts that timed out. A hang can be flaky, so the last attempt may not reproduce it. */
   readonly hung: readonly Trial[]
 }
 
-/** Runs cases without the parts that an unknown endpoint refuses, so that the rest of each case is judged. */
+/**
+ * Runs cases without the parts that an unknown endpoint rejects, so that the rest of each case can
+ * be judged.
+ */
 export class SupportedTrials {
   constructor(private readonly running: TrialContext) {}
 
@@ -72,7 +76,7 @@ export class SupportedTrials {
       if (hasCrashed(trial.evidence.reference)) return { trial, refused, simplified, hung }
       const unsupported = reruns < RERUNS_MAX ? await learner.learn(trial.evidence) : []
       if (unsupported.length === 0) {
-        // Only the last trial is reported. Giving up a delivery earlier would hide the lost connection.
+        // Only the last trial is reported. Disabling a protocol mode earlier would hide the lost connection.
         refusals.countLosses(trial.evidence)
         return { trial, refused, simplified, hung }
       }
@@ -143,7 +147,10 @@ function truncate({ steps }: Plan, [first]: readonly UnsupportedStep[]): Remaini
   }
 }
 
-/** A trial without its refusals, which are no findings; nothing where every answer came in time. */
+/**
+ * Rejudges a trial for hangs only, because its rejections are not findings. Returns an empty list
+ * if nothing timed out.
+ */
 function onlyHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
   const trial = judged(evidence, sides, [unanswered])
   return mismatchesOf(trial).some(({ mismatch }) => mismatch.mismatch === 'hang') ? [trial] : []
