@@ -26,30 +26,34 @@ import {
 } from './masks/mask-difference.js'
 import { isSureAtOnce } from './unanswered.js'
 
-/** One difference of a trial, by itself. */
+/** A single mismatch of a trial, with the results that show it. */
 export interface CaseDifference {
   readonly oracle: Oracle
   readonly mismatch: Mismatch
-  /** The answers without the differences before this one. */
+  /** The results, with all earlier differences masked. */
   readonly evidence: Evidence
   readonly key: DifferenceKey
-  /** Set where somebody has accepted it. */
+  /** The known difference that covers this one, if any. */
   readonly known: KnownCase | undefined
-  /** What is taken out of the answers to see what else differs; undefined for the whole answer to the statement. */
+  /**
+   * Selects what to mask in order to find further differences. Undefined masks the statement's
+   * whole result.
+   */
   readonly match: KnownMatch | undefined
 }
 
-/** All differences of a trial that do not follow from each other. */
+/** The independent differences of a trial. */
 export interface CaseDifferences {
   readonly all: readonly CaseDifference[]
-  /** The step after which everything may follow from its difference, so that the rest of the case proves nothing. */
+  /** The step whose difference may cause any later one, which makes the rest of the case inconclusive. */
   readonly blockedAt: number | undefined
 }
 
 /**
- * Judges a trial again and again, each time without the difference that was found last. Nothing is executed. A difference in the
- * end state, or in what clients at once have seen, may have the cause of another. So it comes last, and counts only where all
- * others say nothing about the state.
+ * Lists a trial's differences by judging it repeatedly, masking the latest difference each time.
+ * Nothing is executed. A difference in the end state or in the results of concurrent clients may
+ * share its cause with another difference, so it is checked last and counts only if none of the
+ * others can have changed the state.
  */
 export function differencesIn(
   trial: Trial,
@@ -64,20 +68,21 @@ export function differencesIn(
     const search = new Search(oracle, { profile, known, all: found, asRun: trial.evidence })
     blockedAt = search.from(verdict, blockedAt) ?? blockedAt
   }
-  // An oracle without the reference may report a consequence of a difference at an earlier step.
+  // An oracle that does not use the reference may report a mere consequence of an earlier difference.
   const mayFollow = ({ oracle, mismatch }: CaseDifference) =>
     oracle.judgesSubjectAlone &&
     !isSureAtOnce(mismatch) &&
     (mismatch.stepIndex ?? 0) > (blockedAt ?? Infinity)
   const all = found.filter((one) => !mayFollow(one))
   if (!all.some(({ mismatch }) => isOutage(mismatch))) return { all, blockedAt }
-  // After an outage no statement is answered and every client stalls. The server's own report says most about it.
+  // After an outage every statement is lost and every client stalls. Keep one such difference,
+  // preferably the server's own report, which explains the most.
   const cause = all.find(({ key }) => key.kind === 'server-report') ?? all[0]
   const isOwn = (one: CaseDifference) => gravityOf(one.key.kind) !== gravityOf('crash')
   return { all: all.filter((one) => one === cause || isOwn(one)), blockedAt: undefined }
 }
 
-/** An outage comes first, because no other difference may hide it. */
+/** Orders outages first, so that nothing masks them, then step mismatches, then end-state mismatches. */
 function turnOf({ verdict }: Trial['verdicts'][number]): number {
   if (verdict.kind !== 'mismatch' || isOutage(verdict)) return 0
   return verdict.stepIndex === undefined ? 2 : 1
@@ -89,7 +94,7 @@ function leavesState(one: CaseDifference): boolean {
   )
 }
 
-/** Whether it is a query that lost only its connection: the session went on with a new one. */
+/** Whether the query lost only its connection, and the session continued on a new one. */
 export function isSurvived({ evidence, mismatch }: CaseDifference): boolean {
   return evidence.subject.records[mismatch.stepIndex ?? -1]?.isReopened === true
 }
@@ -97,18 +102,21 @@ export function isSurvived({ evidence, mismatch }: CaseDifference): boolean {
 interface SearchOptions {
   readonly profile: Profile
   readonly known: KnownDifferences
-  /** What was found so far, also by the oracles before this one. */
+  /** The differences found so far, including those of earlier oracles. */
   readonly all: CaseDifference[]
   readonly asRun: Evidence
 }
 
-/** After this many equal differences in reporting, the rest are masked together. Each single mask costs a judgement of the whole case. */
+/**
+ * After this many identical reporting differences, the rest are masked in one pass, because each
+ * separate mask means judging the whole case again.
+ */
 const REPEATS_MAX = 40
 
 class Search {
   private readonly used = new Set<string>()
   private readonly before: readonly CaseDifference[]
-  /** By symptom: how often it was found. */
+  /** Occurrences per symptom. */
   private readonly times = new Map<string, number>()
 
   constructor(
@@ -118,7 +126,7 @@ class Search {
     this.before = [...options.all]
   }
 
-  /** Searches the steps before `end`. Gives the step after which nothing is judged. */
+  /** Searches the steps before `end`. Returns the step after which nothing can be judged, if there is one. */
   from(verdict: Verdict, end: number | undefined): number | undefined {
     let evidence = this.options.asRun
     for (let next = verdict; ; next = this.judge(evidence)) {
@@ -146,8 +154,8 @@ class Search {
   }
 
   /**
-   * Recognises an accepted difference only once for each step and kind; for types, once for each pair of types. What still
-   * differs after that is another difference.
+   * Applies a known difference at most once per step and mismatch kind (for types, once per pair of
+   * types). Anything that still differs is a separate difference.
    */
   private differenceOf(mismatch: Mismatch, evidence: Evidence): CaseDifference {
     const { known: accepted, profile, asRun } = this.options
@@ -166,7 +174,7 @@ class Search {
     return { ...found, known: undefined, match: { oracle, kinds: [kind], skeleton, shows } }
   }
 
-  /** The evidence without a difference; undefined where what comes after it may follow from it. */
+  /** Masks a difference in the evidence. Returns undefined if later differences may be its consequences. */
   private without(found: CaseDifference, verdict: Verdict): Evidence | undefined {
     const { mismatch, evidence, match, key, known } = found
     const { profile } = this.options
@@ -175,14 +183,17 @@ class Search {
     if (!this.mayBeOnlyCount(found) && hasConsequences(mismatch, evidence, profile))
       return undefined
     const mask = { oracle: this.oracle, mismatch, match, profile }
-    // What is accepted for one statement says nothing of the others.
+    // A known difference for one statement must not mask other statements.
     const isNarrow = known !== undefined && match?.skeleton !== ANY_STATEMENT
     const isHabit = times >= REPEATS_MAX && isOfReporting(key) && !isNarrow
     const masks = maskDifference(isHabit ? maskRepeats(evidence, verdict, mask) : evidence, mask)
     return masks.find((one) => !isSame(this.judge(one), mismatch))
   }
 
-  /** Whether the steps after a wrong count are judged. They are not where it is accepted for one statement, whose rows may be wrong, too. */
+  /**
+   * Whether only the affected-row count may be wrong, so that later steps can be judged. This is
+   * false if the count is a known difference for one statement, whose rows may be wrong too.
+   */
   private mayBeOnlyCount({ key, known, match }: CaseDifference): boolean {
     if (key.kind !== 'affected-rows') return false
     return known && match
@@ -191,9 +202,11 @@ class Search {
   }
 
   /**
-   * For an oracle that compares several ways to send one statement: an answer that is known to be wrong differs from all the others.
-   * That is the same difference if it has the same kind, or that answer breaks the protocol or has a wrong type, and it disappears once those answers
-   * are no longer compared. Returns the evidence without these comparisons.
+   * Prevents double reports from oracles that compare several ways of sending one statement, where
+   * one wrong result differs from all the others. A mismatch is a duplicate if it disappears once
+   * we stop comparing the results already reported for the same mismatch kind, a protocol violation
+   * or a wrong type. Returns the evidence without those comparisons, or undefined if the mismatch
+   * is new.
    */
   private seenByOthers(evidence: Evidence, mismatch: Mismatch): Evidence | undefined {
     if (!this.oracle.judgesSubjectAlone) return undefined

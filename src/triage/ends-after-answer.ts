@@ -9,7 +9,10 @@ import { foundLoss } from './loss.js'
 import type { WaitingDifference } from './queue.js'
 import { unanswered } from './unanswered.js'
 
-/** Bisects for the statement after whose answer the server ends. Undefined if the server survives all steps before the lost one. */
+/**
+ * Bisects for the statement after whose response the server exits. Returns undefined if the server
+ * survives all steps before the lost one.
+ */
 export async function endsAfterAnswer(
   waiting: WaitingDifference,
   { sides, known, investigation: { oracles, settings } }: LookPlace,
@@ -38,13 +41,16 @@ export async function endsAfterAnswer(
   return difference && { difference, others: all, trial, from: waiting.from }
 }
 
-/** The first query for the end state that got no answer. */
+/** Returns the outcome of the first end-state query that got no response. */
 export function endStateLoss({ state }: History) {
   const outcomes = state.map((one) => ('outcome' in one ? one.outcome : undefined))
   return outcomes.find((one) => one?.kind === 'unknown')
 }
 
-/** Runs a case again with the liveness check if only its end state got no answer. If the server stays away, the check counts as lost. */
+/**
+ * If only the end-state queries got no response, reruns the case with a liveness check at the end.
+ * If the server does not come back, the check is recorded as lost.
+ */
 export async function goneAfterCase(
   { evidence: { plan: whole, subject, concurrent } }: Trial,
   sides: Sides,

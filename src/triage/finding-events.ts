@@ -15,7 +15,7 @@ const MATTERED_MAX = 40
 export interface FindingOccurrence extends Occurrence {
   /** Without the types, the event lacks the data by which the finding could be accepted as a known difference. */
   readonly types?: Profile['types']
-  /** The name of the answers that showed it (identity/answers-id.ts). */
+  /** The id of the results that showed the finding (see identity/answers-id.ts). */
   readonly answers?: string
   readonly cause?: string
 }
@@ -73,7 +73,7 @@ export function findingEvents(
   ]
 }
 
-/** An end state has only digests, so the rows are shown in their place. */
+/** An end state holds only digests, so report the rows that the wrong write left instead. */
 function withRows({ mismatch, write, trial, oracle }: Finding) {
   const judge = trial.verdicts.find((one) => one.oracle.name === oracle)?.oracle
   const asJudged = {
@@ -96,7 +96,8 @@ function toldSighting({ oracle, mismatch, trial }: Finding, readAs: Profile['typ
 }
 
 /**
- * The reduced case as a file for DuckDB's own test runner, with the reference's answers; undefined without a reference.
+ * Exports the reduced case for DuckDB's own test runner, expecting the reference's results. Returns
+ * undefined if there is no reference.
  */
 function testOf(conclusion: Finding): string | undefined {
   const { evidence } = conclusion.trial

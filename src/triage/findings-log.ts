@@ -20,13 +20,16 @@ const STATEMENT_SHOWN_MAX = 300
 const STATEMENT_LOGGED_MAX = 2_000
 
 interface FindingsLogOptions {
-  /** How many findings the log has from an earlier process. */
+  /** How many findings an earlier process has already logged. */
   readonly openedBefore?: number
-  /** The provisional name of a finding by its number, from 1; by default `F1`. It has to be unique in a run. */
+  /**
+   * Returns the provisional name for a finding's number, counted from 1. It must be unique within a
+   * run. The default is `F1`, `F2` and so on.
+   */
   readonly nameOf?: (count: number) => string
-  /** Where the case is a file: the line of a step. */
+  /** Returns a step's line number if the case comes from a file. */
   readonly lineOf?: (step: Step) => number | undefined
-  /** Redacts what is written about a finding. */
+  /** Redacts a finding's events. */
   readonly withholding?: {
     finding(events: readonly EventBody[], evidence: Evidence): readonly EventBody[]
   }
@@ -34,7 +37,7 @@ interface FindingsLogOptions {
 
 export class FindingsLog implements FindingsRecord {
   private opened: number
-  /** Whether a difference was seen that nobody has looked into. */
+  /** Whether a mismatch has been logged since the last checkpoint and may still need triage. */
   private isOpen = false
   private readonly listed = new Set<string>()
 
@@ -56,7 +59,7 @@ export class FindingsLog implements FindingsRecord {
     this.emit({ type: 'mismatch-seen', ...seen, ...(text !== '' && { statement: text }) })
   }
 
-  /** Call it when all that was seen is looked into. */
+  /** Writes a checkpoint. Call this once every logged mismatch has been triaged. */
   settled(): void {
     if (this.isOpen) this.emit({ type: 'checkpoint' })
     this.isOpen = false
@@ -79,7 +82,8 @@ export class FindingsLog implements FindingsRecord {
     const events = findingEvents(finding, nameOf(this.opened), where)
     for (const event of withholding?.finding(events, finding.trial.evidence) ?? events)
       this.emit(event)
-    // The smallest case may have another type than the value that was seen, as TIMESTAMP in place of DATE.
+    // Log the original mismatch too, because reduction may change its type, for example from DATE
+    // to TIMESTAMP.
     if (difference.key.kind === 'value' && finding.status === 'confirmed')
       this.logSeen(finding.id, { trial, difference, from })
   }
@@ -91,10 +95,10 @@ export class FindingsLog implements FindingsRecord {
   private logSeen(id: string, { difference, trial, from, isConsequence }: SeenDifference): void {
     const { workload, index } = from
     const { key, mismatch } = difference
-    // What the endpoint does in any statement is known again without its answers.
+    // A systematic mismatch can be recognized again without its results.
     const answers = isOfAnyStatement(key) ? undefined : answersId(trial.evidence, mismatch)
     const { sql, postgres } = statementAt(difference.evidence.plan, mismatch.stepIndex) ?? {}
-    // Only the profile knows which of two texts the subject was sent.
+    // If a statement has a PostgreSQL variant, only the profile knows which text was sent to the subject.
     const at = postgres === undefined && !isMisspelt(difference) ? kindOfText(sql) : undefined
     const how = isConsequence ? {} : { shows: waysOf(key), at }
     const statement = sql && !this.options.withholding ? clip(sql, STATEMENT_LOGGED_MAX) : undefined
@@ -107,7 +111,10 @@ export class FindingsLog implements FindingsRecord {
     this.emit({ type: 'incident', kind: 'other', target: this.target, detail, workload, index })
   }
 
-  /** Reports a statement that had no answer when the run ended. The reader should know what the run was waiting for. */
+  /**
+   * Reports a statement that was still unanswered when the run ended, so that the user knows what
+   * the run was waiting for.
+   */
   cut(cut: LostConnection): void {
     const { invokedNs = 0n, completedNs = 0n } = cut.records.at(-1) ?? {}
     const seconds = Math.round(Number(completedNs - invokedNs) / 1e9)
@@ -129,7 +136,7 @@ export class FindingsLog implements FindingsRecord {
   }
 }
 
-/** The first word of a text that does not parse, such as `SELEC`, is no kind of statement. */
+/** Whether the statement does not parse. Its first word, such as `SELEC`, is then not a statement kind. */
 function isMisspelt({ evidence, mismatch }: CaseDifference): boolean {
   const answer = evidence.reference.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
   return answer?.kind === 'error' && answer.errorClass === 'parser'

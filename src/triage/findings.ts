@@ -31,35 +31,38 @@ import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
 import { buildUnreduced } from './unreduced.js'
 import { UpstreamFindings } from './upstream.js'
 
-/** Both sides. The subject's profile changes when something is learned about it. */
+/** Both sides, with a subject profile that is updated as the run learns about the subject. */
 export interface LearningSides extends Sides {
   profile: Profile
 }
 
 export interface FindingsOptions extends Investigation {
   readonly known: KnownDifferences
-  /** The case is a file of the user. What is written about a finding names a generated case, and no path of a machine. */
+  /**
+   * The case comes from a user's file. Findings then record no origin, because an origin names a
+   * generated case and must never be a local path.
+   */
   readonly isFile?: boolean
-  /** What an earlier process of the same run has found. */
+  /** The events logged by an earlier process of the same run. */
   readonly before?: readonly RunEvent[]
-  /** Aborted when not even the reference is asked any more: some seconds after the time of the run. */
+  /** Aborted a few seconds after the run's deadline. From then on, not even the reference is queried. */
   readonly end?: AbortSignal
 }
 
 /** A difference and where it was seen. */
 export interface SeenDifference extends Pick<WaitingDifference, 'difference' | 'trial' | 'from'> {
-  /** It only shows what another step has done wrong, so its types must not appear in the headline. */
+  /** The difference only exposes an earlier step's bug, so its types must not appear in the headline. */
   readonly isConsequence?: boolean
 }
 
-/** What is written down about the differences of a run, as soon as it is known. */
+/** Records the differences of a run as soon as they are known. */
 export interface FindingsRecord {
-  /** A difference that nobody has accepted, before it is looked into: the run may end meanwhile. */
+  /** Records a new difference before triage, in case the run ends in the meantime. */
   seen(difference: Pick<CaseDifference, 'oracle' | 'mismatch'>, text: string, from: CaseId): void
   accepted(known: KnownOccurrence, from: CaseId): void
   /** `cause` is the id of the first finding in its display group, which may be its own. */
   finding(finding: Finding, cause: string, waiting: WaitingDifference): void
-  /** A further occurrence of a finding. */
+  /** Records a further occurrence of a finding. */
   again(id: string, seen: SeenDifference): void
   nothing(because: string, from: CaseId): void
 }
@@ -75,24 +78,24 @@ const TRIAGE_PER_REDUCTION = 2
  * reports the rest unreduced.
  */
 export class Findings {
-  /** Settings for every trial of the run. They write down at once that a connection was lost. */
+  /** Settings for every trial of the run. Their hooks log a lost connection immediately. */
   readonly settings: TrialSettings
   private readonly queue = new Queue()
   private readonly duplicates = new Duplicates()
   private readonly repeats = new Repeats()
-  /** By symptom: the id of the finding that was reported without triage. */
+  /** Maps each symptom to the id of the finding that was reported for it without triage. */
   private readonly untriaged = new Map<string, string>()
   private readonly stale: InvestigatorPlace['stale'] = new Map()
-  /** The steps after whose answer the server has ended. */
+  /** The steps after whose response the server exited. */
   private readonly endings = new Set<Step | undefined>()
-  /** The groups of findings that fail the run. */
+  /** The group ids of the findings that fail the run. */
   private readonly ids: Set<string>
   private readonly byAnswers: ReadonlyMap<string, string>
   private readonly losses: Losses
   readonly upstream: UpstreamFindings
   private spentMs = 0
   private lateId: string | undefined
-  /** Whether the subject has ever reported a transaction. */
+  /** Whether the subject has ever reported an open transaction. */
   private isStatusTold = false
 
   constructor(
@@ -137,14 +140,15 @@ export class Findings {
     return this.queue.isUrgent
   }
 
-  /** Begins with another case: what is lost from now on belongs to it. */
+  /** Starts a new case. Connections lost from now on are attributed to it. */
   begin(from: CaseId): void {
     this.losses.begin(from)
   }
 
   /**
-   * Puts the differences of a trial into the queue, without those that are accepted or explained. `isFurther` marks a rerun by the
-   * investigator. Its differences are not logged as seen, because reports list those after the end of their case as not followed up.
+   * Queues a trial's differences, except those that are known or that repeat a finding. `isFurther`
+   * marks a rerun by the investigator. Its differences are not logged as seen, because reports
+   * would list a mismatch seen after the end of its case as untriaged.
    */
   async consider(asRun: Trial, from: CaseId, isFurther = false): Promise<JudgedPart> {
     this.isStatusTold ||= tellsStatus(asRun.evidence.subject)
@@ -162,7 +166,10 @@ export class Findings {
     return { trial, blockedAt: lateFrom === undefined ? blockedAt : undefined }
   }
 
-  /** An endpoint that answers late has one fault, and not one for each wrong answer. Gives the step from which on it does. */
+  /**
+   * Reports an endpoint whose responses lag behind the requests as one finding, instead of one per
+   * wrong result. Returns the step at which the lag starts.
+   */
   private async lateFrom(
     all: readonly CaseDifference[],
     trial: Trial,
@@ -189,7 +196,10 @@ export class Findings {
     return step
   }
 
-  /** Whether all that a trial shows is accepted or explained. Then it is counted, and nothing has to be run. */
+  /**
+   * Whether every difference of a trial is known or repeats a finding. If so, logs them, and
+   * nothing needs to be rerun.
+   */
   recognises(trial: Trial, from: CaseId): boolean {
     const { all } = this.differencesIn(trial)
     const isNew = all.some((one) => !one.known && !this.repeats.find(one))
@@ -201,7 +211,10 @@ export class Findings {
     return differencesIn(trial, this.sides.profile, this.options.known)
   }
 
-  /** The trial without what the reference does not repeat, if it shows anything new that depends on the reference's values. */
+  /**
+   * Excludes nondeterministic reference results from a trial. This costs reruns, so it is done only
+   * if the trial has a new difference that depends on the reference's values.
+   */
   private async withoutUnrepeated(trial: Trial): Promise<Trial> {
     const { evidence } = trial
     const isNew = (one: CaseDifference) =>
@@ -214,7 +227,7 @@ export class Findings {
     return untilReached(this.sides, signal, () => judgedAsRepeated(trial, this.sides, variants))
   }
 
-  /** Called for a statement that the subject never answered, also one that goldeneye sent for itself. */
+  /** Called for any statement that the subject never answered, including goldeneye's internal ones. */
   lost(lost: LostConnection, from?: CaseId): void {
     if (!this.options.settings.signal?.aborted) this.losses.add(lost, from)
   }
@@ -260,7 +273,7 @@ export class Findings {
       for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
       return cause
     } catch (error) {
-      // Otherwise a run that ends during its only investigation would be green.
+      // Requeue the mismatch, or a run that ends during its only triage would pass.
       if (!this.losses.isInvestigated) this.queue.add(waiting)
       if (error instanceof DeadlinePassed) return undefined
       throw error
@@ -292,7 +305,8 @@ export class Findings {
       if (id !== undefined) this.again(id, waiting)
       else if (difference.oracle.needsRepetition)
         this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
-      // Somebody may have restarted the server while it handled one of goldeneye's own statements.
+      // A connection lost during one of goldeneye's internal statements may only mean that someone
+      // restarted the server.
       else if (isOwnStatement(waiting) || this.count >= countMax) {
         if (!listed.has(symptom)) this.record.seen(difference, textOf(difference), from)
         listed.add(symptom)
@@ -331,7 +345,10 @@ export class Findings {
     return finding.id
   }
 
-  /** The rest of a case must leave out the step that ends the server, and not the one that found it gone. */
+  /**
+   * Moves `blockedAt` back to the step that crashed the server. The rerun of the case must skip
+   * that step, not the one that found the server gone.
+   */
   blockedEarlier({ trial, blockedAt }: JudgedPart): JudgedPart {
     const at = trial.evidence.plan.steps.findIndex((step) => this.endings.has(step))
     return { trial, blockedAt: at >= 0 && blockedAt !== undefined ? at : blockedAt }
@@ -340,7 +357,7 @@ export class Findings {
   private async lookInto(seen: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
     const { sides, options } = this
     const { from } = seen
-    // Other cases may have run since this one.
+    // Name the case, because others may have run since.
     const name = options.isFile ? '' : `${from.workload} #${from.index}: `
     const tell = (phase: string) => options.tell?.(`${name}${phase}`)
     const investigation = { ...this.limitInvestigation(seen, limitMs), tell }
@@ -394,7 +411,8 @@ export class Findings {
     fromStep: number,
   ): void {
     const { trial } = seen
-    // What belongs to no step is hidden behind the other differences, and shows once these are accepted.
+    // The other differences mask mismatches that have no step. Those would surface once the others
+    // are accepted.
     const hidden = trial.verdicts
       .filter(({ verdict }) => verdict.kind === 'mismatch' && verdict.stepIndex === undefined)
       .map((one) => ({ ...trial, verdicts: [one] }))
@@ -419,7 +437,7 @@ export class Findings {
       this.record.accepted(occurrenceOf(known, smallest, true), from)
       return known
     }
-    // It proves nothing about others that look like it, and none of them is left out.
+    // An unconfirmed finding says nothing about similar mismatches, so they are not counted as its repeats.
     if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined)
       return void this.record.finding(conclusion, conclusion.id, waiting)
     const { id, attribution, reduction, case: reduced } = conclusion
@@ -439,10 +457,13 @@ export class Findings {
     return this.options.isFile ? undefined : from
   }
 
-  /** The status of a server that never reports a transaction is not compared any more. Any other may have more wrong ones. */
+  /**
+   * Stops comparing the transaction status if the server never reports a transaction. A server that
+   * does report them may have further status bugs, so its status is still compared.
+   */
   private learn({ key }: CaseDifference, id: string): void {
     if (key.kind !== 'status' || this.isStatusTold) return
-    // These could not be reproduced once the status is no longer compared.
+    // Queued status mismatches could not be reproduced once the status is no longer compared.
     for (const { difference } of this.queue.all)
       if (difference.key.kind === 'status') this.repeats.addMismatch(id, difference)
     this.sides.profile = { ...this.sides.profile, status: 'untold' }
@@ -454,7 +475,8 @@ function occurrenceOf(
   { oracle, kind, shows }: DifferenceKey,
   isReduced: boolean,
 ): KnownOccurrence {
-  // A cause or a write shows in many ways, for which `known check` must not call it too broad.
+  // One cause or wrong write has many symptoms. Report them as one, so that `known check` does not
+  // call the known difference too broad.
   const { cause, after, format } = known.known.match
   const plain = known.known.also?.includes(wayText({ shows, format }))
     ? 'other types'

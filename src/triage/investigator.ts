@@ -35,33 +35,39 @@ import { mayFollowWrite } from './symptoms.js'
 import { isSureAtOnce } from './unanswered.js'
 
 /**
- * So many times the usual budget is there to make a case smaller that may show an accepted difference: it is recognised only by
- * its smallest statement, and a slow machine must not turn it into a new finding.
+ * Reduction budget multiplier for cases that may match a known difference. They match only once
+ * fully reduced, and a slow machine must not turn one into a new finding.
  */
 const PATIENCE_FOR_KNOWN = 5
 
-/** The id of a finding, or the known difference that accepts it. */
+/** What explains a mismatch: the id of a finding, or a known difference. */
 export type Cause = string | KnownCase
 
-/** The run for which a difference is looked into. */
+/** What an investigator needs from the run. */
 export interface InvestigatorPlace {
   readonly sides: Sides
   readonly known: KnownDifferences
-  /** The questions that were asked, each with its cause; undefined where the answers were right. */
+  /**
+   * The stale-result probes that have run, each with its finding or known difference. Undefined if
+   * the probe passed.
+   */
   readonly stale: Map<Staleness, Cause | undefined>
-  /** The case that a finding names as its origin. */
+  /** The case that the finding records as its origin. */
   readonly origin: CaseId | undefined
-  /** Takes a further trial of the case, with whatever it shows. */
+  /** Queues the differences of a rerun. */
   readonly consider: (trial: Trial) => Promise<unknown>
-  /** The cause of a difference, if it is known without a run. */
+  /** Returns the cause of a difference if it is known without a rerun. */
   readonly explaining: (difference: CaseDifference) => Cause | undefined
-  /** Looks into a difference of a further trial out of turn. */
+  /** Triages a difference from a rerun immediately, ahead of the queue. */
   readonly lookInto: (difference: CaseDifference) => Promise<Cause | undefined>
   /** Logs the difference as an occurrence of a finding or known difference. */
   readonly again: (cause: Cause) => void
-  /** Logs the wrong rows of a trial, from a step on, under the known difference that left them. */
+  /** Logs a trial's wrong rows from `fromStep` onward under the known difference that caused them. */
   readonly follows: (known: KnownCase, trial: Trial, fromStep: number) => void
-  /** Takes the result. Gives its cause, where it is accepted or a finding that may explain others. */
+  /**
+   * Records the result. Returns its cause if it is a known difference or a finding that may explain
+   * other mismatches.
+   */
   readonly conclude: (result: InvestigationResult) => Cause | undefined
 }
 
@@ -128,7 +134,10 @@ export class Investigator {
     return own
   }
 
-  /** A replay counts only if its difference has a known cause or shows twice. Then its differences are put into the queue. */
+  /**
+   * Runs a replay and queues its differences, provided that its mismatch has a known cause or
+   * reproduces twice.
+   */
   private async shownBy(order: typeof interleaved): Promise<CaseDifference | undefined> {
     const { place, found, investigation } = this
     const replay = () => this.reached(() => order(found, { ...place, investigation }))
@@ -198,8 +207,8 @@ export class Investigator {
   }
 
   /**
-   * Returns the known difference with `after=` whose write has left wrong rows in this case. The case then runs
-   * without those writes, so that another fault in it still shows.
+   * Returns the known difference with `after=` whose write left wrong rows in this case. The case
+   * is then rerun without those writes, to reveal any other bug in it.
    */
   private async findKnownWrite(): Promise<KnownCase | undefined> {
     const { difference, trial } = this.waiting
@@ -212,8 +221,9 @@ export class Investigator {
   }
 
   /**
-   * Counts the difference with a fault that its small question shows, if the workaround removes it. The question is what is
-   * reported. Another fault in the case still shows in the run with the workaround.
+   * Attributes the difference to a stale-result bug if the probe detects that bug and its
+   * workaround removes the difference. The finding reports the probe. Any other bug in the case
+   * still shows in the run with the workaround.
    */
   private async staleCause(staleness: Staleness): Promise<Cause | undefined> {
     const { place, waiting, investigation } = this
@@ -239,7 +249,10 @@ export class Investigator {
     return cause
   }
 
-  /** Earlier versions have accepted a stale answer by its smallest statement, or by the write before it. */
+  /**
+   * Honors known differences from earlier versions, which matched a stale result by its reduced
+   * statement or by the preceding write.
+   */
   private async acceptedAsItIs(): Promise<Cause | undefined> {
     const { known, conclude } = this.place
     const write = await this.findKnownWrite()
@@ -262,7 +275,7 @@ export class Investigator {
     const search = { sides: this.place.sides, investigation: this.investigation }
     for (const [cause, kind] of this.place.known.writes) {
       const stepIndex = await wrongWriteOf(kind, this.found, search)
-      // Once an accepted fault is mended, it must not stand for a new one of such writes.
+      // Once the known bug is fixed, it must not hide a new bug in the same kind of write.
       if (stepIndex !== undefined && (await isStillWrong(kind, search)))
         return { cause, kind, stepIndex }
     }

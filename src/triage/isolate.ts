@@ -17,14 +17,18 @@ export interface LookPlace {
   readonly investigation: Pick<Investigation, 'oracles' | 'settings'>
 }
 
-/** A mismatch that can be looked into without interference from others, and the oracles that see nothing else. */
+/**
+ * A mismatch that can be triaged without interference, with oracles that ignore the case's earlier
+ * differences.
+ */
 export interface Isolated extends FoundMismatch {
   readonly oracles: readonly Oracle[]
 }
 
 /**
- * Looks for a difference in its query alone, and then in the case without the steps that have other differences. What is left of
- * those, at the same step or where neither shows it, the oracles are made to ignore.
+ * Tries to reproduce a difference with its query alone, and then with the case minus the steps that
+ * have other differences. The returned oracles ignore any other differences that remain, either at
+ * the same step or because neither attempt worked.
  */
 export async function isolated(
   { difference, others, trial }: Omit<WaitingDifference, 'from'>,
@@ -46,8 +50,8 @@ export async function isolated(
 }
 
 /**
- * The other steps, where the difference is in a query: most wrong values need nothing that the case has made. Where two deliveries
- * differ, the first of them stays.
+ * Returns the steps to remove so that a query runs alone, since most wrong values need no setup. If
+ * two protocol modes disagree, the step for the first one is kept.
  */
 function allBut(
   { oracle, mismatch: { stepIndex = -1 } }: CaseDifference,
@@ -65,7 +69,7 @@ function stepsOf(differences: readonly CaseDifference[]): Set<number> {
 }
 
 function isSame(one: CaseDifference, other: CaseDifference): boolean {
-  // The key of an end state names every statement, also those that were left out.
+  // The skeleton of an end-state key covers every statement, including the removed ones, so ignore it.
   const partsOf = ({ mismatch, key }: CaseDifference): DifferenceKey =>
     mismatch.stepIndex === undefined ? { ...key, skeleton: '' } : key
   return JSON.stringify(partsOf(one)) === JSON.stringify(partsOf(other))
@@ -78,7 +82,8 @@ function blindTo(
   { investigation: { oracles } }: LookPlace,
 ): Isolated {
   const { oracle, mismatch } = sought
-  // Of goldeneye's own statements only the lost answer is recorded, so no mask knows what else differs in them.
+  // For internal statements only the lost response is recorded, so other oracles' differences there
+  // cannot be masked.
   const blind = (oracle === unanswered ? [oracle] : oracles).map((one) =>
     maskedOracle(one, others, sought),
   )

@@ -6,10 +6,13 @@ import type { Mismatch } from '../model/verdict.js'
 import { execute, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
 import type { CaseDifference } from './differences.js'
 
-/** Known answers, by which a late one is recognised. */
+/** Marker values that reveal a lagging response. */
 const MARKERS = ['goldeneye 1', 'goldeneye 2'] as const
 
-/** The first difference where the subject's answer would be correct for the statement before it in the same session. */
+/**
+ * Returns the first difference whose result would be correct for the previous statement in the same
+ * session.
+ */
 export function firstLate(
   all: readonly CaseDifference[],
   { evidence }: Pick<Trial, 'evidence'>,
@@ -22,8 +25,8 @@ export function firstLate(
 }
 
 /**
- * Runs the steps up to a difference again, followed by two queries with known answers. Returns a mismatch that says that each
- * answer comes one statement late, if that is so.
+ * Reruns the steps up to a difference, followed by two marker queries. Returns a mismatch if each
+ * response arrives one statement late.
  */
 export async function lateAnswers(
   { evidence }: Pick<Trial, 'evidence'>,

@@ -13,7 +13,7 @@ import { execute, judged, mismatchOf, type Sides, type TrialSettings } from '../
 import { culprit, type FoundMismatch } from './identity/signature.js'
 import { unanswered } from './unanswered.js'
 
-/** Describes a lost connection as a mismatch. The reference's answer is used where it is already known. */
+/** Describes a lost connection as a mismatch, using the reference's result if it is available. */
 export function lossMismatch(
   { records }: LostConnection,
   profile: Profile,
@@ -21,7 +21,7 @@ export function lossMismatch(
 ): Mismatch {
   const last = records.at(-1)
   const index = (last?.outcomes.length ?? 1) - 1
-  // An endpoint may answer and then close the connection.
+  // An endpoint may respond and then close the connection.
   const answer = reference?.outcomes[index] ?? reference?.outcomes.at(-1)
   const rules = { comparison: { rows: 'none', because: '' }, profile } as const
   const compared = compareOutcomes(answer, last?.outcomes[index], rules)
@@ -47,8 +47,8 @@ export function lostStatement({ plan, records }: LostConnection): string {
 }
 
 /**
- * Turns a lost connection into a mismatch, or into what the server has logged meanwhile. The steps that the subject reached are
- * also run on the reference.
+ * Turns a lost connection into a mismatch, preferring one from the server's log. Also runs the
+ * steps that the subject reached on the reference.
  */
 export async function foundLoss(
   loss: LostConnection,
@@ -74,7 +74,7 @@ export async function foundLoss(
   return { trial, oracle: unanswered, mismatch }
 }
 
-/** What was seen, and what has happened since. It claims no more than that. */
+/** Describes what was observed and what happened since, without claiming a cause. */
 export function observedText(
   { summary }: Pick<Mismatch, 'summary'>,
   because: CutShort | undefined,
@@ -87,7 +87,10 @@ export function observedText(
     : `${summary}; the endpoint went on, and was lost before this could be run again`
 }
 
-/** Makes a reason such as `Nothing listens on ...` fit into a sentence. Names in capitals stay. */
+/**
+ * Lowercases the first letter of a reason such as `Nothing listens on ...`, so that it fits into a
+ * sentence. Acronyms are kept.
+ */
 function lowerFirst(text: string): string {
   return /^[A-Z][a-z]* /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
 }

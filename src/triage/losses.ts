@@ -19,13 +19,16 @@ import type { WaitingDifference } from './queue.js'
 import { DeadlinePassed } from './trial-deadline.js'
 import { isSureAtOnce, isUnanswered, unanswered } from './unanswered.js'
 
-/** After this many lost connections with the endpoint reachable at once, its statements end sessions, not its process. */
+/**
+ * After this many lost connections with the endpoint immediately reachable again, assume that its
+ * statements end sessions rather than the process.
+ */
 const SURVIVED_ENOUGH = 3
 
-/** When a statement was not answered this often in a run, that is a finding, even if it is answered when it is run again. */
+/** A statement that goes unanswered this many times in a run is a finding, even if it succeeds when rerun. */
 const LOST_OFTEN = 3
 
-/** Called before anything else is done about a lost connection, because the server may never come back. */
+/** Logs a lost connection before anything else is done about it, because the server may never come back. */
 type WriteDown = (
   seen: Pick<CaseDifference, 'oracle' | 'mismatch'>,
   text: string,
@@ -37,19 +40,22 @@ interface Loss {
   readonly from: CaseId
 }
 
-/** The statements that the subject never answered: of the cases, and those that goldeneye sends for itself. */
+/** Tracks the statements that the subject never answered, both from cases and goldeneye's internal ones. */
 export class Losses {
   private from: CaseId = { workload: '', seed: '', index: 0 }
   private waiting: Loss[] = []
-  /** The latest one that was taken for the end of a session only, and how many the subject had survived by then. */
+  /**
+   * The latest loss assumed to have ended only a session, and how many losses the subject had
+   * survived by then.
+   */
   private harmless: (Loss & { readonly survived: number }) | undefined
-  /** By the text of a statement: how often it was not answered. */
+  /** How often each statement text went unanswered. */
   private readonly times = new Map<string, number>()
-  /** A race in the server hits another statement each time, so hangs are counted together. */
+  /** Hangs are counted together, because a race in the server hits a different statement each time. */
   private hangs = 0
-  /** The texts that were written down when their connection was lost. */
+  /** The statement texts that were logged when their connection was lost. */
   private readonly written = new Set<string>()
-  /** The unanswered statement that is run again just now, so that it is lost again. */
+  /** The unanswered statement under triage. Its reruns are expected to lose connections too. */
   private investigated: WaitingDifference | undefined
   /** The start of the latest case whose first statement succeeded. The subject was alive then. */
   private reachedNs = 0n
@@ -81,7 +87,10 @@ export class Losses {
       this.reachedNs = first.invokedNs
   }
 
-  /** Whether the subject has answered since this statement. Then the statement is not why it is lost. */
+  /**
+   * Whether the subject has responded since this statement. If so, the statement is not why the
+   * subject is gone.
+   */
   private isOutlived(waiting: WaitingDifference): boolean {
     const completedNs = completedNsOf(waiting)
     return isSurvived(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
@@ -96,7 +105,7 @@ export class Losses {
     if (this.investigated) return
     const text = lostStatement(lost)
     this.times.set(text, (this.times.get(text) ?? 0) + 1)
-    // Where statements end sessions and no process, the differences of the case have them.
+    // If statements only end sessions, the case's own differences already report these losses.
     if (subject instanceof PatientTarget && areSurvived(subject)) {
       this.harmless = { lost, from, survived: subject.survived }
       return
@@ -106,12 +115,12 @@ export class Losses {
     this.writeDown({ oracle: unanswered, mismatch: lossMismatch(lost, profile) }, text, from)
   }
 
-  /** Whether a difference was written down when the connection was lost. */
+  /** Whether a difference was already logged when its connection was lost. */
   isWritten({ mismatch, evidence }: CaseDifference): boolean {
     return isUnanswered(mismatch) && this.written.has(culprit(mismatch, evidence.plan))
   }
 
-  /** Says that a statement was lost too often for chance; undefined where it was not. */
+  /** Returns a description if the statement was lost too often to be chance, and undefined otherwise. */
   oftenText({ mismatch, evidence }: CaseDifference): string | undefined {
     const lost = this.times.get(culprit(mismatch, evidence.plan)) ?? 0
     const times = mismatch.mismatch === 'hang' ? this.hangs : lost
@@ -119,7 +128,10 @@ export class Losses {
     return `${mismatch.summary}; ${times} times in this run, and not when it was run again`
   }
 
-  /** Looks into a difference. If the server may have ended by it, what is lost meanwhile is no news. */
+  /**
+   * Runs the triage of a difference. If the difference may have crashed the server, connections
+   * lost meanwhile are ignored.
+   */
   async during<T>(waiting: WaitingDifference, act: () => Promise<T>): Promise<T> {
     if (isSureAtOnce(waiting.difference.mismatch)) this.investigated = waiting
     const result = await act().catch((error: unknown) => {
@@ -131,8 +143,8 @@ export class Losses {
   }
 
   /**
-   * The lost connections that are not among the differences of their case: a COMMIT of which later reads tell whether it was done,
-   * or a statement of goldeneye's own.
+   * Returns the lost connections that are not among their case's differences: a COMMIT whose
+   * outcome later reads determine, or an internal statement.
    */
   async beyond(
     seen: readonly CaseDifference[],
@@ -150,8 +162,9 @@ export class Losses {
   }
 
   /**
-   * What was never answered and can be run no more, with the sentence for each. What may have ended the subject comes first. A
-   * statement of goldeneye's own is left out if the subject has answered since: somebody may have restarted it.
+   * Returns the unanswered statements that can no longer be rerun, each with a description. Those
+   * that may have crashed the subject come first. An internal statement is omitted if the subject
+   * has responded since, because someone may have restarted it.
    */
   async left(
     queue: readonly WaitingDifference[],
@@ -173,7 +186,10 @@ export class Losses {
       .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
   }
 
-  /** The loss that seemed harmless, if the subject has not been reachable after it. No case has it where an investigation sent it. */
+  /**
+   * Returns the seemingly harmless loss if the subject has been unreachable ever since. If triage
+   * sent the statement, no case reports it.
+   */
   private fatal(): readonly Loss[] {
     const { harmless, sides } = this
     if (!(sides.subject instanceof PatientTarget) || !sides.subject.hasBeenAway) return []
@@ -193,7 +209,7 @@ export class Losses {
   }
 }
 
-/** A statement of goldeneye's own has no timestamps, so the step before it gives the time. */
+/** An internal statement has no timestamps, so use the time of the step before it. */
 function completedNsOf(waiting: WaitingDifference): bigint {
   const { evidence, mismatch } = waiting.difference
   const stepIndex = (mismatch.stepIndex ?? -1) - Number(isOwnStatement(waiting))
@@ -204,7 +220,7 @@ export function isOwnStatement({ difference: { evidence, mismatch } }: WaitingDi
   return evidence.plan.steps[mismatch.stepIndex ?? -1]?.session === OWN_SESSION
 }
 
-/** Whether the subject stays reachable when it loses a connection. */
+/** Whether the subject stays reachable after losing a connection. */
 function areSurvived({ survived, hasBeenAway }: PatientTarget): boolean {
   return survived >= SURVIVED_ENOUGH && !hasBeenAway
 }

@@ -14,9 +14,9 @@ import { findingOf } from './investigate/finding.js'
 import { foundLoss, observedText } from './loss.js'
 
 /**
- * Collects statements of goldeneye's own that the subject never answered. Those from before the campaign are kept until
- * it starts; later ones are passed on at once. Once the run has cut its connections itself, a missing answer says nothing
- * about the subject.
+ * Collects goldeneye's internal statements that the subject never answered. Losses before the
+ * campaign are buffered until it starts, and later ones are forwarded immediately. Losses after the
+ * run has closed its own connections are ignored, because they say nothing about the subject.
  */
 export class OwnLosses {
   readonly early: LostConnection[] = []
@@ -43,12 +43,12 @@ export class OwnLosses {
   }
 }
 
-/** Names that goldeneye may have created for itself. In a case they are replaced by the case's own names. */
+/** Matches names that goldeneye may have generated. In a case they are replaced with placeholders. */
 const OWN_NAME = /"?\b(goldeneye_\w+)"?/g
 const LITERAL = /('(?:[^']|'')*')/
 
 /**
- * Turns unanswered statements of goldeneye's own into a plan that can be run again. Names that goldeneye created become
+ * Turns unanswered internal statements into a plan that can be rerun. Generated names become
  * placeholders.
  */
 export function lossOfOwn(
@@ -61,7 +61,7 @@ export function lossOfOwn(
     session,
     invokedNs: 0n,
     completedNs: 0n,
-    // The answers of the other statements do not matter, because none of them ended the connection.
+    // The other statements' results do not matter, because none of them lost the connection.
     outcomes: stepIndex === statements.length - 1 ? [outcome] : [],
     status: undefined,
   }))
@@ -74,8 +74,9 @@ export function isUnsentAlone({ records: [only, ...more] }: LostConnection): boo
 }
 
 /**
- * A statement of goldeneye's own seldom ends a server. So it becomes the last step of the plan before it, and both are run again.
- * Undefined if the lost statement belongs to a case, or if that plan has concurrent clients or has lost a session itself.
+ * Appends a lost internal statement to the plan that ran before it, so that both are rerun. An
+ * internal statement rarely crashes a server by itself. Returns undefined if the lost statement
+ * belongs to a case, or if that plan has concurrent clients or lost a session itself.
  */
 export function behind(last: PlanProgress | undefined, lost: LostConnection) {
   const [own, step, session] = [lost.records[0], lost.plan.steps[0], OWN_SESSION]
@@ -98,14 +99,14 @@ function asWritten(sql: string): string {
 }
 
 /**
- * A name is replaced only where goldeneye created an object with it. Others, such as that of a column that must not
- * exist, are a part of the statement.
+ * Replaces a name only if goldeneye created an object with it. Other names, such as a column that
+ * is meant not to exist, are part of the statement.
  */
 function asPlace(written: string, name: string): string {
   return readOwnName(name) ? '${schema:own}' : written
 }
 
-/** The findings about a subject that was lost before the first case could be run. */
+/** Builds the findings for a subject that was lost before the first case could run. */
 export async function earlyFindings(
   losses: readonly LostConnection[],
   because: TargetLost,

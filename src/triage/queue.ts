@@ -8,21 +8,21 @@ import { mismatchKey, symptomKey } from './repeats.js'
 /** A mismatch that waits for triage. */
 export interface WaitingDifference {
   readonly difference: CaseDifference
-  /** All differences of its case that are known without running it again. */
+  /** All differences of its case that are known without a rerun. */
   readonly others: readonly CaseDifference[]
   readonly trial: Trial
   readonly from: CaseId
-  /** Mismatches with the same fingerprint that were seen while this one waited. */
+  /** Mismatches with the same fingerprint that were seen while this one was queued. */
   readonly alike?: readonly WaitingDifference[]
 }
 
-/** Each one keeps its whole trial in memory. */
+/** Limits `alike`, because each entry keeps its whole trial in memory. */
 const ALIKE_MAX = 50
 
 /** The mismatches that wait for triage: the smallest one for each fingerprint. */
 export class Queue {
   private readonly waiting = new Map<string, WaitingDifference>()
-  /** How often each symptom was taken. */
+  /** How many times each symptom has been dequeued. */
   private readonly taken = new Map<string, number>()
 
   /** In triage order: the most severe first, then the smallest. */
@@ -65,14 +65,14 @@ export class Queue {
     return this.takeLike(next.difference)
   }
 
-  /** Takes the mismatch with this fingerprint out of turn. */
+  /** Dequeues the mismatch with this fingerprint, regardless of its position. */
   takeLike(difference: CaseDifference): WaitingDifference | undefined {
     const like = this.waiting.get(mismatchKey(difference))
     this.waiting.delete(mismatchKey(difference))
     return like
   }
 
-  /** Removes the mismatches of one trial, from this step on. */
+  /** Removes a trial's mismatches from `fromStep` onward. */
   forget({ trial }: Pick<WaitingDifference, 'trial'>, fromStep = 0): void {
     for (const [name, one] of this.waiting) {
       const { stepIndex = Number.POSITIVE_INFINITY } = one.difference.mismatch
@@ -94,7 +94,7 @@ function severityOf({ difference: { key, evidence, mismatch } }: WaitingDifferen
   return gravityIn(key.oracle, key.kind) + (key.kind === 'affected-rows' || isUnsent ? 1 / 4 : 0)
 }
 
-/** An earlier step makes a reduction about as much slower as this many characters of the failing statement. */
+/** Each preceding step slows reduction about as much as this many characters of the failing statement. */
 const STEP_WEIGHT = 10
 
 /** A bug is easier to understand with an ordinary value, so edge values count as large cases. */

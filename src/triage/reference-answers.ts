@@ -10,7 +10,7 @@ import type { UnstableFunctions } from '../model/profile.js'
 import type { Statement } from '../model/statement.js'
 import { splitStatements } from '../sql/split.js'
 
-/** The reference's answers for an export, and how far the query determines each of them. */
+/** Returns the reference's results for an export, each with how far its query determines it. */
 export function referenceAnswers(
   { plan, reference }: Pick<Evidence, 'plan' | 'reference'>,
   functions?: UnstableFunctions,

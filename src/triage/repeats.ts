@@ -22,7 +22,7 @@ export function mismatchKey({ key, mismatch, evidence }: CaseDifference): string
   return JSON.stringify([symptomKey(key), key.skeleton, key.format, key.edge])
 }
 
-/** Whether a mismatch followed all the operations that a finding with the same symptom needs. */
+/** Whether a mismatch came after all the operations that a finding with the same symptom needs. */
 function hasOperationsOf(key: DifferenceKey, finding: DifferenceKey): boolean {
   return finding.operations?.every((operation) => key.operations?.includes(operation)) ?? true
 }
@@ -30,7 +30,7 @@ function hasOperationsOf(key: DifferenceKey, finding: DifferenceKey): boolean {
 /** Recognizes further occurrences of a finding, so that triage does not reduce the same mismatch again. */
 export class Repeats {
   private readonly byKey = new Map<string, string>()
-  /** By symptom: the findings that were reduced to a single statement. */
+  /** The findings that were reduced to a single statement, by symptom. */
   private readonly bySymptom = new Map<string, (GroupMember & { needs: readonly string[] })[]>()
   /** The findings whose oracle lists operations. Their symptom alone does not identify them. */
   private readonly withOperations: GroupMember[] = []
@@ -53,7 +53,10 @@ export class Repeats {
     this.bySymptom.set(symptomKey(key), [...others, { ...member, needs: listNeededFeatures(plan) }])
   }
 
-  /** Returns the id of the finding with this fingerprint, or with this symptom and no feature that the statement lacks. */
+  /**
+   * Returns the id of the finding with this fingerprint, or of one with this symptom whose features
+   * the statement all has.
+   */
   find(difference: CaseDifference): string | undefined {
     const { key } = difference
     const same =

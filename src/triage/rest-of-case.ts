@@ -6,20 +6,20 @@ import { isRead } from '../sql/statement-kind.js'
 import { type Trial, withMismatchesOf } from '../trial/trial.js'
 import { lacksAnswers } from './masks/mask-difference.js'
 
-/** A trial as it was judged, and the step after which everything may follow from a difference. */
+/** A judged trial, and the step whose difference makes all later steps inconclusive. */
 export interface JudgedPart {
   readonly trial: Trial
   readonly blockedAt: number | undefined
 }
 
 export interface CaseInParts {
-  /** The last part, with the mismatches of all. */
+  /** The last part, with the mismatches of all parts. */
   readonly trial: Trial
-  /** The earlier parts, each with the steps that were not run again. */
+  /** The earlier parts, each with the steps that were not rerun. */
   readonly done: readonly (readonly [Evidence, ReadonlySet<number>])[]
 }
 
-/** Runs the rest of a case behind each difference that hides it, until `run` gives nothing. */
+/** Reruns the rest of a case after each difference that masks it, until `run` returns undefined. */
 export async function inParts(
   first: JudgedPart,
   run: (plan: Plan, partsSoFar: number) => Promise<JudgedPart | undefined>,
@@ -37,7 +37,7 @@ export async function inParts(
   return { trial, done }
 }
 
-/** A lake that is wrong by itself usually stays wrong, so each rerun would only fail at its next read. */
+/** An inconsistent lake usually stays inconsistent, so each rerun would only fail at its next read. */
 function hasBrokenLake({ evidence, verdicts }: Trial): boolean {
   return (
     evidence.subject.target.profile === 'ducklake' &&
@@ -47,20 +47,21 @@ function hasBrokenLake({ evidence, verdicts }: Trial): boolean {
 
 export interface RestOfCase {
   readonly plan: Plan
-  /** The indices of the steps that were executed and are not run again. */
+  /** The indices of the steps that were executed and are not rerun. */
   readonly done: ReadonlySet<number>
 }
 
 /**
- * The rest of a case behind a difference from which everything after it may follow. The statement is sent in the plainest way, or
- * left out if it was sent like that; so are the queries before it, which changed nothing. Undefined where nothing is left to run.
+ * Builds a plan that tests the steps masked by a difference. The blocking statement is sent as a
+ * simple query, or removed if it already was one. Read-only queries before it are removed too.
+ * Returns undefined if nothing is left to run.
  */
 export function restOfCase(evidence: Evidence, blockedAt: number): RestOfCase | undefined {
   const { plan, concurrent, subject } = evidence
   const step = plan.steps[blockedAt]
   if (concurrent || plan.clients || !step) return undefined
   const plain = plainly(step)
-  // A statement that hangs as a simple query would cost a time limit in each further delivery.
+  // A statement that hangs as a simple query would cost another timeout in each remaining protocol mode.
   const isHung = !plain && subject.records[blockedAt]?.outcomes.some(isTimeout)
   const hung = isHung && step.kind === 'statement' && step.statement.same
   const isDone = (one: Step, index: number) =>
@@ -68,7 +69,7 @@ export function restOfCase(evidence: Evidence, blockedAt: number): RestOfCase | 
     (index < blockedAt || (hung && one.statement.same === hung)) &&
     isRead(one.statement.sql)
   const done = new Set(plan.steps.flatMap((one, index) => (isDone(one, index) ? [index] : [])))
-  // Every later text of several statements would end another part.
+  // Split all later multi-statement queries too, or each of them would block the case again.
   const isSplit =
     isBatch(step) &&
     lacksAnswers(evidence, blockedAt) &&
@@ -78,11 +79,12 @@ export function restOfCase(evidence: Evidence, blockedAt: number): RestOfCase | 
     if (index === blockedAt) return plain ?? []
     return done.has(index) ? [] : [one]
   })
-  // Behind the last step comes the end state, which may show a fault of an earlier write.
+  // Run the plan even if no step follows the blocking one, because the end state may reveal a bug
+  // in an earlier write.
   return steps.length > 0 ? { plan: { ...plan, steps }, done } : undefined
 }
 
-/** The step as a simple query; undefined where it is one. */
+/** Returns the step as a simple query, or undefined if it already is one. */
 function plainly(step: Step): Step | undefined {
   if (step.kind !== 'statement') return undefined
   const statement = inPlainestWay(step.statement)

@@ -33,7 +33,7 @@ function howSent(sent: Statement, isOverWire: boolean) {
   }
 }
 
-/** The text of a step in a report. Where PostgreSQL is sent another text, it follows the first one. */
+/** Formats a step for a report. A PostgreSQL variant of the statement is shown after the main text. */
 export function stepText(step: Step): string {
   if (step.kind !== 'statement') return `-- ${step.kind} session ${step.session}`
   const { sql, postgres } = applySpelling(step.statement)

@@ -4,7 +4,10 @@ import type { TrialSettings } from '../trial/trial.js'
 /** One mismatch has used up its share of the triage time. The run itself continues. */
 export class DeadlinePassed extends Interrupted {}
 
-/** Returns settings with which no execution starts after the deadline. A running one finishes, so nothing has to be cancelled. */
+/**
+ * Returns settings that prevent executions from starting after the deadline. A running one
+ * finishes, so nothing has to be canceled.
+ */
 export function applyDeadline(settings: TrialSettings, isPassed: () => boolean): TrialSettings {
   // Every execution starts by asking for a scope.
   const nextScope = () => {

@@ -7,13 +7,14 @@ import type { Outcome } from '../model/outcome.js'
 import type { Profile } from '../model/profile.js'
 import { type Mismatch, type Verdict, verdictOf } from '../model/verdict.js'
 
-/** Compares only whether both sides answer. */
+/** Compares only whether both sides respond. */
 const ANY = { rows: 'none', because: 'there is no answer' } as const
 
 /**
- * An oracle for a single fault, used in every run: a statement that the subject never answered, because its connection
- * was closed, its process ended or its timeout expired; or one with which the subject violated the protocol. It has the
- * name of the differential oracle, which reports the same fault, so that the finding has the same id in every run.
+ * An oracle that every run uses. It reports protocol violations, and statements that the subject
+ * never answered because the connection closed, the process exited or the timeout expired. It
+ * shares the name of the differential oracle, which reports the same bugs, so that a finding has
+ * the same id in every run.
  */
 export const unanswered = defineOracle({
   name: 'differential',
@@ -25,14 +26,14 @@ export function isUnanswered({ mismatch }: Pick<Mismatch, 'mismatch'>): boolean 
   return mismatch === 'crash' || mismatch === 'hang'
 }
 
-/** Whether it is a finding although it was seen only once: the server has ended, or says itself what is wrong. */
+/** Whether one occurrence is enough for a finding: the server crashed, hung or logged the problem itself. */
 export function isSureAtOnce({ mismatch }: Pick<Mismatch, 'mismatch'>): boolean {
   return isUnanswered({ mismatch }) || mismatch === 'server-report'
 }
 
 /**
- * Judges the statements without an answer, up to the first after which the session did not go on with a new connection: later
- * ones are its consequences.
+ * Judges the unanswered statements, up to the first one whose session did not reconnect. Later ones
+ * are only its consequences.
  */
 function judgeEach(evidence: Evidence, profile: Profile): Verdict {
   const { records } = evidence.subject

@@ -63,9 +63,9 @@ function embedFailedCheck(evidence: Evidence): Evidence {
 
 /** Reduces and reports the bugs of the reference. It sends nothing to the subject, and its findings do not fail a run. */
 export class UpstreamFindings {
-  /** By symptom: the mismatches that wait for triage. */
+  /** The mismatches that wait for triage, by symptom. */
   private readonly waiting = new Map<string, WaitingDifference[]>()
-  /** By symptom: the id of the reported finding. */
+  /** The ids of the reported findings, by symptom. */
   private readonly ids = new Map<string, string>()
   private readonly sides: Sides
 

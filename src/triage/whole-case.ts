@@ -9,12 +9,13 @@ import {
 } from './findings.js'
 import { type CaseInParts, inParts } from './rest-of-case.js'
 
-/** The most parts of a case that are run, each behind a difference that hides what comes after it. */
+/** The maximum number of reruns of a case. Each rerun skips one difference that masks later steps. */
 const PARTS_MAX = 24
 
 /**
- * Looks into every difference of one case, also those that are hidden behind others. Gives the trial as it was judged in the end.
- * Throws TargetLost and Interrupted, after everything was written down that is known.
+ * Triages every difference of one case, including those masked by others, and returns the trial
+ * with its final verdicts. Throws TargetLost and Interrupted, after logging everything known so
+ * far.
  */
 export async function lookIntoCase(
   trial: Trial,
@@ -41,7 +42,7 @@ export async function lookIntoCase(
         : lookInto(await tryPlan(rest, sides, options.oracles, findings.settings)),
     )
     await findings.end()
-    // A missing answer makes a verdict inconclusive. It counts as agreed if the rest of the case agrees.
+    // A missing response makes a verdict inconclusive. Count it as agreement if the rest of the case agrees.
     const verdicts = first.trial.verdicts.map((one) => {
       const later = whole.trial.verdicts.find(({ oracle }) => oracle === one.oracle)
       return one.verdict.kind === 'inconclusive' && later?.verdict.kind === 'agree' ? later : one

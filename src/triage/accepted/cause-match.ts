@@ -5,19 +5,21 @@ import type { EventBody } from '../../report/events.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
 import { covers } from './covers.js'
 
-/** Where the values of an expression change, so may these. */
+/** Mismatch kinds that a change in the value of an expression can cause. */
 const VALUES: readonly MismatchKind[] = ['value', 'row-count', 'affected-rows', 'order']
 const ANSWERS: readonly MismatchKind[] = ['outcome', 'error-class', 'status']
 
 /**
- * Covers a change between two versions in any statement, so that one acceptance is enough for each cause: a message, the types of
- * a column, or an operator or function with other values. Undefined where the cause is not clear.
+ * Builds a match that covers one change between two versions in any statement, so that each cause
+ * needs to be accepted only once. A cause is an error message, a column type, or an operator or
+ * function that returns different values. Returns undefined if the cause is unclear.
  */
 export function causeMatch(
   key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'change' | 'uses'>,
 ): KnownMatch | undefined {
   const { oracle, kind, shows, change } = key
-  // Several oracles notice what an error does, for example to the transaction of a DuckLake client.
+  // Matches any oracle, because several notice the effects of an error, for example on the
+  // transaction of a DuckLake client.
   if (ANSWERS.includes(kind))
     return change ? { kinds: [kind], skeleton: ANY_STATEMENT, change } : undefined
   const any = { oracle, kinds: [kind], skeleton: ANY_STATEMENT }
@@ -28,8 +30,8 @@ export function causeMatch(
 }
 
 /**
- * What changes, as far as possible by its cause: `other values with ~`, `another type: VARCHAR became BLOB`. `causes` are those that
- * findings have shown.
+ * Describes a change by its cause if possible: `other values with ~`, `another type: VARCHAR became
+ * BLOB`. `causes` lists the causes that findings have established.
  */
 export function causeText(key: DifferenceKey, causes: readonly KnownMatch[] = []): string {
   const { kind, shows, change = kind } = key
@@ -48,7 +50,10 @@ export function causesIn(events: readonly EventBody[]): readonly KnownMatch[] {
   })
 }
 
-/** The operators, or else the functions: the smallest statement may need a function only to show the value of an operator. */
+/**
+ * Prefers operators to functions, because a minimal statement may need a function only to expose an
+ * operator's result.
+ */
 function mainUses(uses: readonly string[]): readonly string[] {
   const operators = uses.filter((use) => /\W/.test(use))
   return operators.length > 0 ? operators : uses

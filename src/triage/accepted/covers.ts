@@ -3,13 +3,16 @@ import { constantFault } from '../../compat/symptoms.js'
 import type { KnownMatch } from '../../model/known.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
 
-/** Files of earlier versions have long texts that were cut in the middle of a word. */
+/** Also accepts the long texts that earlier versions truncated in the middle of a word. */
 function isSameChange(accepted: string, seen = ''): boolean {
   const isCut = accepted.endsWith('…') && seen.endsWith('…')
   return accepted === seen || (isCut && accepted.startsWith(seen.slice(0, -1)))
 }
 
-/** Earlier versions made cases smaller with DECIMAL(18) in place of DECIMAL, and left some single values in a VALUES list. */
+/**
+ * Also accepts skeletons from earlier versions, whose reducer produced DECIMAL(18) instead of
+ * DECIMAL and left some single values in a VALUES list.
+ */
 function isSameSkeleton(accepted: string, seen: string): boolean {
   const plain = (text: string) => text.replaceAll('DECIMAL(INTEGER)', 'DECIMAL')
   const alone = accepted.replace(

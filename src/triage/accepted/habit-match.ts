@@ -4,8 +4,10 @@ import type { KnownMatch } from '../../model/known.js'
 import { type DifferenceKey, isOfAnyStatement } from '../identity/difference-key.js'
 
 /**
- * Covers what the endpoint does with any statement, such as errors without SQLSTATE or a wrong count with right rows. A run reports that
- * once, so one acceptance has to be enough. Undefined for any other mismatch, and for the type of what a function returns.
+ * Builds a match for a systematic mismatch, which the endpoint produces for any statement: errors
+ * without SQLSTATE, for example, or a wrong affected-row count with correct rows. A run reports it
+ * once, so accepting it once must be enough. Returns undefined for all other mismatches, including
+ * a function's wrong return type.
  */
 export function habitMatch(
   key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'uses' | 'fault'>,
@@ -17,6 +19,6 @@ export function habitMatch(
   const isHabit = isOfAnyStatement(key) && (kind !== 'type' || always !== undefined)
   if (!isHabit && !isOnlyCount) return undefined
   const shows = always ?? key.shows
-  // Several oracles notice a broken protocol.
+  // A protocol violation matches any oracle, because several of them notice it.
   return { ...(kind !== 'protocol' && { oracle }), kinds: [kind], skeleton: ANY_STATEMENT, shows }
 }

@@ -1,19 +1,19 @@
 export type ReviewReason = 'stale' | 'changed' | 'expired' | 'unused' | 'too-broad'
 
-/** The facts by which a known difference is reviewed. The caller collects them. */
+/** The facts needed to review a known difference. The caller collects them. */
 export interface KnownDifferenceHealth {
-  /** What its own case shows now; undefined where the case cannot be run here. */
+  /** The current result of the known difference's own case. Undefined if the case cannot run here. */
   readonly shows: 'agrees' | 'differs' | 'differs-otherwise' | undefined
   readonly isExpired: boolean
   /**
-   * `counted`: recent runs in which it applied. `seen`: those in which it was seen. `wanted`: how many runs are needed
-   * for a complaint.
+   * `counted`: recent runs to which the known difference applied. `seen`: how many of those matched
+   * it. `wanted`: how many runs are needed to report it as unused.
    */
   readonly runs: { readonly counted: number; readonly seen: number; readonly wanted: number }
   readonly looks: number
 }
 
-/** A known difference that shows in more ways than this probably covers several differences. */
+/** A known difference with more distinct symptoms than this probably covers several bugs. */
 export const LOOKS_MAX = 3
 
 export function complaintsOf({

@@ -25,19 +25,25 @@ export interface PlanWithoutKnown {
 }
 
 /**
- * The known differences that apply to a run. It learns: a mismatch that was recognised only after its reduction is
- * recognised at once the next time.
+ * The known differences that apply to a run. If a mismatch matches only after reduction, the class
+ * remembers that and matches it immediately the next time.
  */
 export class KnownDifferences {
-  /** By mismatch before its reduction: the known difference that it turned out to be; undefined for anything else. */
+  /**
+   * Maps an unreduced mismatch to the known difference that it matched after reduction, or to
+   * undefined if there was none or the results conflict.
+   */
   private readonly learnt = new Map<string, KnownCase | undefined>()
   private readonly all: readonly KnownCase[]
   private readonly ofCauses: readonly KnownCase[]
   private readonly unsent: ReadonlyMap<string, KnownCase>
   private readonly byAnswers: ReadonlyMap<string, KnownCase>
-  /** What `also` lists, each as a known difference of its own. */
+  /** The entries of the `also` headers, each as a separate known difference. */
   private readonly others: readonly KnownCase[]
-  /** The known differences with `after`. `find` skips them, because only a run can show that a write has left wrong rows. */
+  /**
+   * The known differences with `after=`. `find` skips them, because only a rerun can show that a
+   * write left wrong rows.
+   */
   readonly writes: ReadonlyMap<KnownCase, WriteKind>
 
   constructor(all: readonly KnownCase[]) {
@@ -54,7 +60,7 @@ export class KnownDifferences {
       }),
     )
     this.ofCauses = all.filter(({ known }) => known.match.cause !== undefined)
-    // The most specific ones come first, so that a mismatch is not attributed to a more general one.
+    // Sort the most specific first, so that a mismatch is not attributed to a more general known difference.
     this.all = all.filter(coversAtSight).sort((one, other) => breadth(one) - breadth(other))
     const covering = this.all.filter(coversAllThatCanBeSeen)
     this.unsent = new Map(covering.map((known) => [known.known.match.skeleton, known]))
@@ -83,8 +89,9 @@ export class KnownDifferences {
   }
 
   /**
-   * The known difference that covers a finding, or that was written from it. The name of a finding says less of some statements than
-   * `match` does: any INSERT that counts wrong rows has the same. All else that `match` says must hold, because a person may have changed it.
+   * Returns the known difference that covers a finding or was created from it. For some statements
+   * a finding id is less specific than `match`: all INSERTs with a wrong row count share one id.
+   * The rest of `match` must still hold, because the user may have edited it.
    */
   ofFinding(
     {
@@ -111,7 +118,7 @@ export class KnownDifferences {
     return answers === undefined ? undefined : this.byAnswers.get(answers)
   }
 
-  /** Whether a mismatch may turn out to be a known difference once its statement is as small as that one's. */
+  /** Whether a mismatch might match a known difference once its statement is reduced. */
   mayBecomeKnown({ oracle, kind }: DifferenceKey): boolean {
     return this.all.some(({ known: { match } }) => {
       const isSameKind = match.kinds === 'any' || match.kinds.includes(kind)
@@ -119,7 +126,7 @@ export class KnownDifferences {
     })
   }
 
-  /** Remembers which known difference a mismatch turned out to be after its reduction; undefined for none. */
+  /** Remembers which known difference, if any, a mismatch matched after reduction. */
   learn(key: DifferenceKey, known: KnownCase | undefined): void {
     const name = nameOf(key)
     const isTorn = this.learnt.has(name) && this.learnt.get(name) !== known
@@ -129,7 +136,7 @@ export class KnownDifferences {
     )
   }
 
-  /** The plan without the queries whose answers are known to differ and can show nothing new. */
+  /** Removes the queries that are known to differ and can reveal nothing new. */
   withoutKnownReads(plan: Plan): PlanWithoutKnown {
     const known = plan.steps.map((step) =>
       step.kind === 'statement' ? this.coveringRead(step.statement.sql) : undefined,
@@ -150,18 +157,21 @@ export class KnownDifferences {
   }
 }
 
-/** Many faults give a query wrong rows. Where a match names the write or the cause of them, only a run can recognise it. */
+/**
+ * Whether a known difference can match without a rerun. Many bugs produce wrong rows, so a match
+ * that names the write or the cause of wrong rows needs a rerun to confirm it.
+ */
 function coversAtSight({ known: { match }, case: { plan } }: KnownCase): boolean {
   const { after, cause } = match
   return after === undefined && !staleCause(cause) && !(cause && isOfHistory(match, plan))
 }
 
-/** Whether a match is for wrong rows that an earlier step may have caused. */
+/** Whether a match describes wrong rows that an earlier step may have caused. */
 export function isOfHistory({ kinds }: KnownMatch, { steps }: Plan): boolean {
   return (kinds === 'any' || kinds.some(isOfRows)) && steps.length > 1
 }
 
-/** A difference of one statement is more specific than all that cover any, whatever else these say. */
+/** This penalty ranks every match for any statement after all matches for a specific statement. */
 const STATEMENT_COUNTS = 10
 
 function breadth({ known: { match } }: KnownCase): number {
@@ -172,7 +182,10 @@ function breadth({ known: { match } }: KnownCase): number {
   return absent.length + (match.kinds === 'any' ? 1 : 0) + (isAny ? STATEMENT_COUNTS : 0)
 }
 
-/** Whether it covers every answer to its statement, or the statement ends the endpoint's process. */
+/**
+ * Whether a known difference covers every possible result of its statement, or the statement
+ * crashes the server.
+ */
 function coversAllThatCanBeSeen({ known: { match } }: KnownCase): boolean {
   const { oracle, kinds, skeleton: shape, types, shows, limit, missing, change, uses } = match
   if (shape === ANY_STATEMENT || change !== undefined || uses !== undefined) return false

@@ -6,7 +6,10 @@ import type { EventBody } from '../../report/events.js'
 import { KnownDifferences, type StatementsNotSent } from './known-differences.js'
 import type { KnownCase } from './load.js'
 
-/** The known differences of a folder, and the conditions and the date of a run. */
+/**
+ * A folder of known differences, with the run's properties and date, which decide whether each one
+ * applies.
+ */
 export interface KnownFolderInRun {
   readonly folder: string
   readonly all: readonly KnownCase[]
@@ -47,8 +50,8 @@ export function knownHere({ folder, all, place, today }: KnownFolderInRun): {
 }
 
 /**
- * Why a known difference does not apply: one of its conditions is not met, or the run lacks its oracle. Undefined where
- * it applies.
+ * Explains why a known difference does not apply: one of its conditions is not met, or the run does
+ * not use its oracle. Returns undefined if it applies.
  */
 export function notHere({ known }: KnownCase, place: RunProperties): string | undefined {
   const { oracle } = known.match
@@ -56,7 +59,7 @@ export function notHere({ known }: KnownCase, place: RunProperties): string | un
   return whyNotHere([...known.applies, ...needs], place)
 }
 
-/** Whether the last day is over. Both dates are written as `2027-02-01`. */
+/** Whether the expiry date has passed. Both dates have the form `2027-02-01`. */
 export function isExpired(expires: string | undefined, today: string): boolean {
   return expires !== undefined && expires < today
 }

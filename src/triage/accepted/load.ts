@@ -49,7 +49,7 @@ async function loadOne(file: string, name: string): Promise<KnownCase> {
   return one
 }
 
-/** The index of the write that `after` names in the case of a known difference. */
+/** Returns the index of the write that `after=` names in a known difference's case. */
 export function stepAfter({ case: { plan }, known: { match } }: KnownCase): number | undefined {
   const at = plan.steps.findLastIndex(
     (step) => step.kind === 'statement' && skeleton(step.statement.sql) === match.after,

@@ -26,8 +26,8 @@ interface AttributionOptions
 }
 
 /**
- * Finds out what causes a mismatch: the reduced case is run again in several ways, and each run is a vote. Undefined
- * where there was no time for a single vote.
+ * Finds the component at fault by rerunning the reduced case in several variations (attribution
+ * runs). Returns undefined if there was no time for a single run.
  */
 export async function attribute(
   accused: ReducedMismatch,
@@ -49,13 +49,13 @@ export async function attribute(
     isViolation,
     isAlone: isAbsent(sides.reference.facts),
   })
-  // The votes on a flaky case agree or differ by chance.
+  // Attribution runs of a flaky case agree or differ by chance, so a diagnosis would mean nothing.
   if (accused.isFlaky) return decided
   if (mismatch !== 'value' && mismatch !== 'type' && rightAsText(votes))
     return { ...decided, diagnosis: UNSENT }
   const { settings, isExplained } = voting
   const diagnosis = await unlessCutShort(() => diagnosisOf(accused, sides, settings, isExplained))
-  // A statement that hangs or ends the server is not sent again to learn its rewritten text.
+  // Do not resend a statement that hangs or crashes the server just to learn how it was rewritten.
   if (diagnosis || decided.blame !== 'genuine' || isUnanswered(accused.mismatch))
     return { ...decided, diagnosis }
   const imitation = { sides, settings, isExplained }
@@ -66,7 +66,7 @@ interface Ballot extends Pick<AttributionRun, 'voter' | 'about'> {
   readonly plan: Plan
   readonly open: () => Promise<Target>
   readonly asksAnew?: true
-  /** Its answer is compared with that of the subject, not of the reference. */
+  /** Compare this run's result with the subject's instead of the reference's. */
   readonly isLikeSubject?: boolean
 }
 
@@ -95,7 +95,7 @@ function ballotsOf(
       isLikeSubject: path === 'version',
     })),
   ]
-  // One that is never answered was run again to confirm it, and each time costs its whole time limit.
+  // Confirmation has already repeated a hang, and each further run on the subject would cost a full timeout.
   if (mismatch.mismatch === 'hang') return ofReference
   return [
     ...ofReference,

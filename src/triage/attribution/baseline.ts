@@ -6,7 +6,10 @@ import type { Finding } from '../investigate/finding.js'
 import type { Investigation } from '../investigate/investigate.js'
 import type { AttributionRun } from './votes.js'
 
-/** Runs the smallest case of a finding on the baseline, too: what it shows there as well is older than the change under test. */
+/**
+ * Runs a finding's reduced case on the baseline. If it reproduces there, the bug predates the
+ * change under test.
+ */
 export async function triedOnBaseline(
   finding: Finding,
   { baseline, settings, oracles }: Investigation,
@@ -16,7 +19,7 @@ export async function triedOnBaseline(
   const { trial, mismatch, attribution } = finding
   const { plan } = finding.case
   const signature = signatureOf({ trial, mismatch, oracle }, baseline.profile)
-  // What the baseline loses is no loss of the subject.
+  // Do not report the baseline's lost connections as the subject's.
   const quiet = { ...settings, onLost: undefined, onCut: undefined, onClients: undefined }
   const vote = { voter: `the baseline ${baseline.subject.facts.name}`, about: 'baseline' } as const
   const votes: readonly AttributionRun[] = attribution?.votes ?? []

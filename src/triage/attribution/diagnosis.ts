@@ -22,7 +22,10 @@ import { olderTransaction } from './older-transaction.js'
 import { changedParameters } from './parameters.js'
 import { serverFaultsIn, valuesOf } from './server-faults.js'
 
-/** Names a fault that looks different in every statement that shows it. Throws TargetLost and Interrupted. */
+/**
+ * Diagnoses a bug whose symptom varies with the statement that hits it. Throws TargetLost and
+ * Interrupted.
+ */
 export async function diagnosisOf(
   found: FoundMismatch,
   sides: Sides,
@@ -38,8 +41,9 @@ export async function diagnosisOf(
 }
 
 /**
- * The first fault with which the reference answers as the subject did: sessions have no connection of their own, a parameter is
- * changed, or an earlier statement has no effect.
+ * Simulates candidate bugs on the reference and returns the diagnosis of the first one that
+ * reproduces the subject's result. Examples: sessions share a connection, a parameter is altered,
+ * or an earlier statement has no effect.
  */
 export async function imitatedFault(
   found: FoundMismatch,
@@ -68,7 +72,7 @@ export interface Imitation extends Pick<Investigation, 'settings' | 'isExplained
   readonly sides: Sides
 }
 
-/** Whether the reference answers as the subject did, once it acts as if it had a fault. */
+/** Whether the reference returns the subject's result when it simulates the hypothesized bug. */
 export async function explains(
   { plan, proof, watch, isProven }: Omit<Hypothesis, 'diagnosis'>,
   found: FoundMismatch,
@@ -84,8 +88,9 @@ export async function explains(
 }
 
 /**
- * The subject's error, if the reference gives it only beside an older transaction. It proves nothing then, and on a busy server it
- * comes and goes. Wrong rows are a fault even so.
+ * Returns the subject's error if the reference raises it too, but only while an older transaction
+ * is open. Such an error is not evidence of a bug, and on a busy server it is flaky. This does not
+ * excuse wrong rows.
  */
 export async function errorByOtherClient(
   found: FoundMismatch,
@@ -106,14 +111,20 @@ export async function errorByOtherClient(
   return isRefusal && beside !== alone && hasSameError(history, found) ? beside : undefined
 }
 
-/** Every session begins with a SET search_path, which is in no plan. */
+/**
+ * Detects that the SET search_path at the start of every session had no effect. That statement is
+ * not part of any plan.
+ */
 function isInOtherSchema({ trial, mismatch }: FoundMismatch): boolean {
   const [only, ...more] = statementsOf(trial.evidence.plan)
   const isAsked = more.length === 0 && /^SELECT current_schema(?:\(\))?$/i.test(only?.sql ?? '')
   return isAsked && mismatch.mismatch === 'value' && !mismatch.subject.includes('${schema}')
 }
 
-/** A pool that does not reset its connections has the table or macro from an earlier run, so the smallest case does not show where it came from. */
+/**
+ * Detects a temporary table or macro left over from an earlier run by a pool that does not reset
+ * its connections. The reduced case cannot show where the object came from.
+ */
 function isInherited({ plan, subject }: Evidence): boolean {
   const [last, ...before] = statementsOf(plan).toReversed()
   const isMade = last?.delivery === 'simple' && /^CREATE TEMP[^;]*$/i.test(last.sql)
@@ -121,7 +132,11 @@ function isInherited({ plan, subject }: Evidence): boolean {
   return /already exists/.test(errorIn(subject.records[plan.steps.length - 1]) ?? '')
 }
 
-/** Whether the mismatch is gone with this answer or end state of the reference, and what is left is only in how the subject reports, or has a known cause. */
+/**
+ * Whether the mismatch disappears if the reference's result or end state is replaced by the
+ * simulated one. Any remaining differences must concern only how the subject reports results, or
+ * have a known cause.
+ */
 function isAsSubject(
   { records, state }: History,
   { trial: { evidence }, oracle, mismatch: { mismatch, code, stepIndex = -1 } }: FoundMismatch,
@@ -129,7 +144,7 @@ function isAsSubject(
   isExplained: (one: CaseDifference) => boolean,
 ): boolean {
   const [answer, own] = [records[stepIndex], evidence.subject.records[stepIndex]]
-  // A server may keep the status for each client, whatever connection it uses.
+  // A server may track the transaction status per client, regardless of the connection that it uses.
   const status = mismatch === 'status' ? answer?.status : own?.status
   const changed =
     answer && own
@@ -147,16 +162,17 @@ function isAsSubject(
     { evidence: asIf, verdicts: [{ oracle, verdict }] },
     profile,
   )
-  // A server that closes the connection at every error does so at the one that the fault has caused, too.
+  // A server that closes the connection on every error also closes it on the error that the
+  // simulated bug causes.
   const isAsError =
     mismatch === 'crash' && !errorIn(evidence.reference.records[stepIndex]) && !!errorIn(answer)
-  // One that sends wrong SQLSTATEs does so for that error, too.
+  // Likewise, a server that sends wrong SQLSTATEs also sends a wrong one for that error.
   const isOther = ({ kind, fault }: DifferenceKey) =>
     kind !== mismatch || (kind === 'error-class' && fault !== undefined && !isAboutSqlstate(code))
   const isAlike = all.every(
     (one) => (isAsError || isOther(one.key)) && (isOfReporting(one.key) || isExplained(one)),
   )
-  // A write that fails on both sides hides nothing, even if its error has no SQLSTATE.
+  // A write that fails on both sides masks nothing, even if its error has no SQLSTATE.
   const haveFailed = blockedAt === stepIndex && [answer, own].every((one) => errorIn(one))
   return (
     isAlike &&
@@ -165,7 +181,10 @@ function isAsSubject(
   )
 }
 
-/** Two errors of one class may say the opposite: that there is no transaction, and that it is aborted. */
+/**
+ * Compares the messages, because two errors of the same class can mean opposite things: "no
+ * transaction is active" and "transaction is aborted".
+ */
 function hasSameError(
   asIf: History,
   { trial, mismatch: { stepIndex = -1 } }: FoundMismatch,
@@ -177,8 +196,9 @@ function hasSameError(
 }
 
 /**
- * The first line of the error, without its class, which a server may put in its own words. A missing object is described otherwise
- * where goldeneye has qualified its name.
+ * Returns the first line of a step's error, normalized for comparison. It drops the error class
+ * prefix, which a server may reword, and the details of a missing object, which differ if goldeneye
+ * qualified the name.
  */
 function errorIn(record: StepRecord | undefined): string | undefined {
   const outcome = record?.outcomes.at(-1)

@@ -18,18 +18,24 @@ import type { FoundMismatch } from '../identity/signature.js'
 import { olderTransaction } from './older-transaction.js'
 import { nothingIn } from './server-faults.js'
 
-/** A fault that the subject may have, and the plan with which the reference acts as if it had it. */
+/** A bug that the subject may have, with a plan that simulates it on the reference. */
 export interface Hypothesis {
   readonly diagnosis: string
   readonly plan: Plan
-  /** Where another fault gives the same answer: a question to the subject, and whether its values show this one. */
+  /**
+   * Set if a different bug would give the same result: a probe to run on the subject, and a test of
+   * whether its values confirm this bug.
+   */
   readonly proof?: {
     readonly question: Plan
     readonly holds: (values: readonly (string | undefined)[]) => boolean
   }
-  /** A question has already shown this fault, so the error messages are not compared. They may differ in qualified names. */
+  /**
+   * A probe has already confirmed this bug, so error messages are not compared. They may differ in
+   * qualified names.
+   */
   readonly isProven?: boolean
-  /** What happens on the reference beside the plan. */
+  /** Performs extra actions on the reference while the plan runs. */
   readonly watch?: ExecutionObserver
 }
 
@@ -41,7 +47,10 @@ export function besideOlderTransaction(
   return watch ? [{ diagnosis: DIAGNOSES.olderTransaction, plan: evidence.plan, watch }] : []
 }
 
-/** DuckDB takes the snapshot at the first statement that reads a database. A server may send one of its own with BEGIN. */
+/**
+ * DuckDB takes its snapshot at the first statement that reads a database. A server may take it
+ * early by sending its own query along with BEGIN.
+ */
 export function snapshotAtBegin(plan: Plan): readonly Hypothesis[] {
   const isBegin = ({ sql }: Statement) => statementKind(sql) === 'BEGIN'
   if (plan.sessions.length < 2 || !statementsOf(plan).some(isBegin)) return []
@@ -64,14 +73,17 @@ export function committingAtClose({ plan, subject }: Evidence): readonly Hypothe
     .slice(-TRIED_MAX)
 }
 
-/** Some servers report no transaction and have one. Outside of one, each statement has another number. */
+/**
+ * Checks that BEGIN really had no effect, since some servers open a transaction without reporting
+ * it. Outside a transaction, each statement gets a different txid.
+ */
 function beginProof(begin: string): Hypothesis['proof'] {
   const number = ['a', 'SELECT txid_current()::VARCHAR'] as const
   const question = planOfSessions([['a', begin], number, number])
   return { question, holds: ([one, other]) => one !== other }
 }
 
-/** A server may execute a statement to describe its columns, and again for its rows. */
+/** A server may execute a statement once to describe its columns and again to fetch its rows. */
 export function executedTwice(plan: Plan, limits: Limits): readonly Hypothesis[] {
   const isMeant = ({ sql, delivery }: Statement) =>
     delivery !== 'simple' && /^(?:INSERT|UPDATE|DELETE|MERGE)$/.test(statementKind(sql))
@@ -118,27 +130,34 @@ function sendingBefore(
   }
 }
 
-/** A smallest case has fewer. One that has more was not reduced to its end. */
+/** The most statements to test a hypothesis on. Only an incompletely reduced case has more. */
 const TRIED_MAX = 5
 
-/** A smallest case has one row, so any fault in these would look as if the whole statement had no effect. */
+/**
+ * Never diagnosed as having no effect: a minimal case has a single row, so any bug in these
+ * statements would look like that.
+ */
 const OF_ROWS = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
 
-/** The last statement comes first. Before it comes a BEGIN after which the subject says itself that no transaction is open. */
+/**
+ * Hypothesizes that an earlier statement had no effect. Tries first any BEGIN after which the
+ * subject reports no open transaction, then the other statements from last to first.
+ */
 export function withoutEffect(
   { plan, subject }: Evidence,
   { mismatch, stepIndex }: Mismatch,
 ): readonly Hypothesis[] {
-  // A tag or the state of a transaction says nothing of what the statements before it have done.
+  // A wrong command tag or transaction status says nothing about the effects of earlier statements.
   if (!isOfRows(mismatch) && !['outcome', 'error-class', 'type'].includes(mismatch)) return []
   const acting = plan.steps.slice(0, stepIndex).flatMap((step, at) => {
     if (step.kind !== 'statement') return []
     const { sql } = step.statement
     const kind = statementKind(sql)
     const isIdle = kind === 'BEGIN' && subject.records[at]?.status === 'I'
-    // An end state names the object that differs, which says more than that its statement has no effect.
+    // An end-state mismatch names the object that differs, which is more useful than "the statement
+    // has no effect".
     const isTried = stepIndex === undefined ? isIdle : !OF_ROWS.test(kind)
-    // A stale plan gives the old type, too, although the ALTER has had its effect.
+    // A stale query plan also returns the old type, even though the ALTER took effect.
     if (mismatch === 'type' && kind !== 'SET') return []
     return isTried ? { at, session: step.session, sql, kind, isIdle } : []
   })
@@ -155,7 +174,7 @@ export function withoutEffect(
       const diagnosis = printNoEffect(name, isSecond)
       const proof = isIdle ? beginProof(sql) : undefined
       const alone = { diagnosis, plan: without(plan, [at]), proof }
-      // A case that was not reduced may have many such statements, none of which has an effect.
+      // An unreduced case may contain many statements of this kind, so also try removing all of them.
       const all = acting.flatMap((one) =>
         one.kind === kind && one.isIdle === isIdle ? one.at : [],
       )
@@ -175,7 +194,10 @@ function without(plan: Plan, indices: readonly number[]): Plan {
   return { ...plan, steps }
 }
 
-/** Whether the subject reports an open transaction after this step and none before. Then the BEGIN has had an effect. */
+/**
+ * Whether the subject reports an open transaction after this step but not before it, which shows
+ * that the BEGIN took effect.
+ */
 function opensTransaction(subject: History, at: number): boolean {
   return subject.records[at]?.status === 'T' && statusBefore(subject, at) === 'I'
 }

@@ -5,7 +5,10 @@ import { statementKind } from '../../sql/statement-kind.js'
 
 const OF_TRANSACTION = /^(?:BEGIN|COMMIT|ROLLBACK)$/
 
-/** A server that searches the text for `begin` finds it in DuckLake's column `begin_snapshot`, and says so in the command tag. */
+/**
+ * Detects a server that classifies statements by substring search: it finds `begin` in DuckLake's
+ * column `begin_snapshot`, for example, and returns the command tag BEGIN.
+ */
 export function isTakenForKeyword({ plan, subject }: Evidence, stepIndex: number): boolean {
   const { sql = '' } = statementAt(plan, stepIndex) ?? {}
   const answer = subject.records[stepIndex]?.outcomes[0]

@@ -5,7 +5,10 @@ import { statement } from '../../model/statement.js'
 import { IN_PROCESS, type Limits } from '../../model/target.js'
 import { isRead } from '../../sql/statement-kind.js'
 
-/** DuckDB starts a transaction at its first use of the database, and only one that has written blocks a CHECKPOINT. */
+/**
+ * DuckDB starts a transaction when it first uses the database, and only a transaction that has
+ * written blocks a CHECKPOINT.
+ */
 const OPENING = ['BEGIN', 'CREATE TABLE goldeneye_older (i INTEGER)']
 
 /**

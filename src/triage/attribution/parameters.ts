@@ -10,14 +10,14 @@ interface Place {
   readonly settings: TrialSettings
 }
 
-/** What a fault makes of a parameter; nothing where it leaves it alone. */
+/** Returns a parameter as a bug would alter it, or a falsy value if the bug leaves it unchanged. */
 type Change = (parameter: Parameter, sent: Statement) => Parameter | false | undefined
 
 const asText = (text: string): Parameter => ({ type: 'VARCHAR', text })
 const isBinary = ({ wire }: Statement) => wire?.parameters === 'binary'
 
 const CHANGES: Record<string, (plan: Plan, place: Place) => Change | Promise<Change>> = {
-  // On the wire, the two differ only in their length, -1 and 0.
+  // On the wire, NULL and the empty string differ only in their length field: -1 and 0.
   [DIAGNOSES.nullParameter]: () => (one) => one.text === null && asText(''),
   [DIAGNOSES.parameterType]: () => (one) =>
     one.type !== 'VARCHAR' && one.text !== null && asText(one.text),
@@ -25,7 +25,10 @@ const CHANGES: Record<string, (plan: Plan, place: Place) => Change | Promise<Cha
   [DIAGNOSES.binaryParameter]: asEchoed(({ type }, sent) => type !== 'VARCHAR' && isBinary(sent)),
 }
 
-/** For each fault that could change a parameter of the plan: the plan with the parameters that the server would then execute. */
+/**
+ * Returns one hypothesis for each bug that could alter a parameter of the plan. Its plan contains
+ * the altered parameters.
+ */
 export async function changedParameters(
   plan: Plan,
   place: Place,
@@ -41,13 +44,16 @@ export async function changedParameters(
   return all
 }
 
-/** In hexadecimal digits, so that no fault of results is in the way. */
+/** Echoes a parameter in hexadecimal, so that bugs in result encoding cannot interfere. */
 const ECHO = "SELECT hex($1::VARCHAR) || ' ' || typeof($1)"
 
-/** Of a long case only the last parameters are echoed. */
+/** In a long case, only this many parameters are echoed, counted from the end. */
 const ECHOES_MAX = 200
 
-/** Has both sides say what they get for these parameters, each sent as in the plan. One changes where they get other values. */
+/**
+ * Has both sides echo the selected parameters, sent in the same format as in the plan. If the
+ * echoes differ, the parameter is replaced with the value that the subject received.
+ */
 function asEchoed(isMeant: (parameter: Parameter, sent: Statement) => boolean) {
   const nameOf = (one: Parameter, sent: Statement) => JSON.stringify([one, isBinary(sent)])
   return async (plan: Plan, { sides, settings }: Place): Promise<Change> => {

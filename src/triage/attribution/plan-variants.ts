@@ -30,7 +30,10 @@ const WAYS: readonly Way[] = [
   },
 ]
 
-/** The plan with each other delivery that the endpoint supports, without variants that change nothing. */
+/**
+ * Returns the plan in each other protocol mode that the endpoint supports, omitting variants that
+ * change nothing.
+ */
 export function otherDeliveries(plan: Plan, profile: Profile): readonly PlanVariant[] {
   const ways = WAYS.filter(({ needs }) => needs === undefined || profile.capabilities.has(needs))
   const known = new Set([JSON.stringify(plan.steps)])
@@ -43,7 +46,10 @@ export function otherDeliveries(plan: Plan, profile: Profile): readonly PlanVari
   })
 }
 
-/** Keeps a delivery that the step tests: several statements in one text, cancel requests, abandoned portals. */
+/**
+ * Returns undefined if the step tests its protocol mode: multi-statement queries, describe-only
+ * requests, cancel requests and abandoned portals.
+ */
 function sentAs(statement: Statement, { delivery, wire }: Way): Statement | undefined {
   const { describeOnly, abandon, cancelAfterMs } = statement.wire ?? {}
   const isSpecial = describeOnly || abandon || cancelAfterMs !== undefined
@@ -51,7 +57,10 @@ function sentAs(statement: Statement, { delivery, wire }: Way): Statement | unde
   return { ...statement, delivery, wire }
 }
 
-/** The statement with the mismatch as a subquery: unchanged, and with its values converted to text. */
+/**
+ * Variants that wrap the mismatching statement in a subquery, with and without casting its values
+ * to text.
+ */
 export interface InSubquery {
   readonly plain: PlanVariant
   readonly asText: PlanVariant
@@ -59,7 +68,7 @@ export interface InSubquery {
 
 const VALUES_AS_TEXT = 'CAST(COLUMNS(*) AS VARCHAR)'
 
-/** Expressions that return a value or a type as text, so that what the wire format loses is still visible. */
+/** Select lists that return values or types as text, which reveals what the wire format loses. */
 const AS_TEXT: Readonly<Partial<Record<MismatchKind, string>>> = {
   value: VALUES_AS_TEXT,
   'row-count': VALUES_AS_TEXT,
@@ -68,7 +77,7 @@ const AS_TEXT: Readonly<Partial<Record<MismatchKind, string>>> = {
   type: 'typeof(COLUMNS(*))',
 }
 
-/** Only for a single SELECT whose values or types differ or do not come; otherwise undefined. */
+/** Returns undefined unless the statement is a single SELECT whose values or types are wrong or missing. */
 export function inSubquery(
   plan: Plan,
   { mismatch, stepIndex = -1 }: Pick<Mismatch, 'mismatch' | 'stepIndex'>,

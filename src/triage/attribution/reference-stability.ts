@@ -8,15 +8,15 @@ import { execute, judged, type Sides, type Trial, type TrialSettings } from '../
 import type { FoundMismatch } from '../identity/signature.js'
 import { errorByOtherClient } from './diagnosis.js'
 
-/** A reference with other settings that must not change the answer to any statement. */
+/** A reference with different settings, which should not change the result of any statement. */
 export interface ReferenceVariant {
   readonly what: string
   /**
-   * What is different: how the engine executes, how it optimizes, that it keeps prepared statements, or that it is the version
-   * of DuckDB that the endpoint runs.
+   * How the variant differs: in execution settings, in optimizer settings, by keeping prepared
+   * statements, or by running the same DuckDB version as the endpoint.
    */
   readonly path: 'engine' | 'optimizer' | 'prepared' | 'version'
-  /** Starts the process at the first call, and returns the same target afterwards. */
+  /** Starts the process on the first call and returns the same target afterwards. */
   readonly open: () => Promise<Target>
 }
 
@@ -27,14 +27,15 @@ export interface RepeatOptions {
 }
 
 interface Repetition {
-  /** When it was run: `with one thread`. */
+  /** Describes the run for messages: `with one thread`. */
   readonly what: string
   readonly history: History
 }
 
 /**
- * Judges a trial without what the reference does not repeat: the plan is run again on the reference and on its
- * variants. So a clock or an oid spares one column, and everything else is judged.
+ * Reruns the plan on the reference and its variants, then judges the trial without the results that
+ * proved nondeterministic. A timestamp or an OID therefore excludes only its own column, and
+ * everything else is still compared.
  */
 export async function judgedAsRepeated(
   trial: Trial,
@@ -53,7 +54,10 @@ export function hasUnrepeated({ unrepeated }: Evidence): boolean {
   return unrepeated !== undefined && unrepeated.answers.length + unrepeated.objects.length > 0
 }
 
-/** A mismatch that does not depend on what the reference does not repeat; otherwise why it proves nothing. */
+/**
+ * Either a mismatch that does not depend on nondeterministic reference results, or the reason why
+ * it is inconclusive.
+ */
 export type SteadyMismatch =
   | { readonly found: FoundMismatch; readonly doubt?: undefined }
   | { readonly found?: undefined; readonly doubt: string }
@@ -85,7 +89,8 @@ export async function steadyMismatch(
   const same = left.find(
     (one) => one.mismatch === mismatch.mismatch && one.stepIndex === mismatch.stepIndex,
   )
-  // An oracle may not know what is not repeated. Then it must agree about the reference's own runs.
+  // An oracle may ignore the list of nondeterministic results, so it must also accept the
+  // reference's own reruns.
   const doubtful = same ? unrepeated : undefined
   for (const { what, history } of again) {
     const [differs] = judge(history, doubtful)
@@ -114,12 +119,13 @@ async function repetitions(
   { settings, oracles, perturbed }: RepeatOptions,
 ): Promise<readonly Repetition[]> {
   const again = { what: 'when it runs the plan again', open: async () => reference }
-  // The variant with prepared statements is left to the votes: the subject may have been asked to behave as DuckDB does
-  // there. Another version of DuckDB may answer otherwise, which does not make the reference doubtful.
+  // Leave the prepared-statement variant to attribution, because the subject may be configured to
+  // behave like DuckDB there. Skip other DuckDB versions too: a different result from them does not
+  // make the reference unreliable.
   const others = perturbed.filter(({ path }) => path !== 'prepared' && path !== 'version')
   const runs = [again, ...others].map(async ({ what, open }) => {
     return { what, history: await execute(plan, await open(), { settings, oracles, profile }) }
   })
-  await Promise.allSettled(runs) // So that no run is still active when the first failure is thrown.
+  await Promise.allSettled(runs) // Let every run finish before the first failure is thrown.
   return Promise.all(runs)
 }

@@ -9,9 +9,10 @@ import { explains, type Imitation } from './diagnosis.js'
 import { valuesOf } from './server-faults.js'
 
 /**
- * The text that the subject's DuckDB has got in place of the statement with the mismatch, if the reference answers that text as the
- * subject did. Many servers parse each statement and print it again. This is no diagnosis, which would join findings: each wrong
- * translation has to be mended, or accepted, by itself. Throws TargetLost and Interrupted.
+ * Returns the SQL that the subject's DuckDB received instead of the mismatching statement, provided
+ * that this SQL gives the subject's result on the reference. Many servers parse each statement and
+ * print it again. This is not reported as a diagnosis, which would merge findings, because each
+ * wrong translation must be fixed or accepted separately. Throws TargetLost and Interrupted.
  */
 export async function rewrittenText(
   found: FoundMismatch,
@@ -35,14 +36,20 @@ export async function rewrittenText(
   return (await explains({ plan: imitated }, found, imitation)) ? text : undefined
 }
 
-/** DuckDB quotes only the line of an error, and shortens a long one with three dots. */
+/**
+ * Extracts the SQL from the subject's error message. DuckDB quotes only the failing line, and
+ * truncates a long one with `...`.
+ */
 function quotedInError({ trial, mismatch }: FoundMismatch): string | undefined {
   const answer = trial.evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes.at(-1)
   const [, line] = (answer?.kind === 'error' && /^LINE 1: (.*)$/m.exec(answer.message)) || []
   return line?.startsWith('...') || line?.endsWith('...') ? undefined : line
 }
 
-/** DuckDB does not execute a CTE that nothing reads, so the query may be one that fails. */
+/**
+ * Gets the rewritten query from `current_query()`. DuckDB does not execute an unused CTE, so this
+ * also works for a query that fails.
+ */
 async function echoed(
   query: string,
   planOf: (sql: string) => Plan,
@@ -53,7 +60,10 @@ async function echoed(
   return /\bWITH "?unread"? AS \((.*)\)\s*SELECT 0\)/is.exec(values.at(-1) ?? '')?.[1]
 }
 
-/** The text comes from the subject, and the reference executes it. So it must be a statement like ours, and name no secret. */
+/**
+ * The text comes from the subject and will run on the reference, so it must be a single statement
+ * of the original kind that names no secret.
+ */
 function mayStandFor(sql: string, text: string): boolean {
   return (
     text !== sql &&

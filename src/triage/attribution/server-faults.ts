@@ -14,16 +14,19 @@ import { splitStatements } from '../../sql/split.js'
 import { firstCell } from '../../targets/first-cell.js'
 import { execute, type Sides, type TrialSettings } from '../../trial/trial.js'
 
-/** A fault that one small question shows, and that may spoil any later answer of a case. */
+/** A server-wide bug that a short probe detects and that can corrupt any later result of a case. */
 interface ServerFault {
   readonly diagnosis: string
-  /** What the question needs. */
+  /** The capability that the probe requires. */
   readonly needs: Capability
   readonly mayShowIn: (plan: Plan) => boolean
   readonly question: Plan
-  /** What the queries of the question give with this fault, and with no fault of a single statement. */
+  /**
+   * The comma-separated values that the probe's queries return if the server has this bug. No bug
+   * in a single statement produces them.
+   */
   readonly sign: string
-  /** The plan with which a healthy server acts as if it had the fault. Each step keeps its index. */
+  /** Rewrites a plan so that a healthy server behaves as if it had the bug. Each step keeps its index. */
   readonly imitated: (plan: Plan) => Plan
 }
 
@@ -65,7 +68,10 @@ const SERVER_FAULTS: readonly ServerFault[] = [
   executingOnly(-1, DIAGNOSES.onlyLast, '10'),
 ]
 
-/** A server that sends one answer for a text may still have executed all of its statements. Only the rows show that. */
+/**
+ * A server that returns one result for a multi-statement query may still have executed every
+ * statement, so the probe checks the table's rows.
+ */
 function executingOnly(index: number, diagnosis: string, sign: string): ServerFault {
   const cut = (one: Statement) => {
     const all = one.delivery === 'simple' ? splitStatements(one.sql) : []
@@ -85,7 +91,10 @@ function executingOnly(index: number, diagnosis: string, sign: string): ServerFa
 
 const ASKED = new WeakMap<Target, Map<ServerFault, boolean>>()
 
-/** The faults of the subject that may show in a plan. Each question is asked once. Throws TargetLost and Interrupted. */
+/**
+ * Returns the subject's server-wide bugs that could affect a plan. Each probe runs once per target.
+ * Throws TargetLost and Interrupted.
+ */
 export async function serverFaultsIn(
   plan: Plan,
   { subject, profile }: Sides,
@@ -101,7 +110,10 @@ export async function serverFaultsIn(
   return all.filter((one) => has.get(one))
 }
 
-/** The value of each SELECT of a question; none where a step fails. A connection that it loses is no finding. */
+/**
+ * Runs a probe and returns the value of each SELECT, or an empty list if any step fails. A
+ * connection lost here is not reported as a finding.
+ */
 export async function valuesOf(question: Plan, subject: Target, settings: TrialSettings) {
   const quiet = { ...settings, onLost: undefined, onCut: undefined }
   const side = { settings: quiet, oracles: [], profile: undefined }
@@ -122,7 +134,7 @@ function inSessions(plan: Plan, sessionAt: (stepIndex: number) => string): Plan 
   return { ...plan, steps, sessions: [...names].map((name) => ({ name, node: 'leader' })) }
 }
 
-/** Stands for a step that is left out, so that the others keep their places. */
+/** Returns a no-op to replace a removed step, so that the other steps keep their indices. */
 export function nothingIn(session: string): Step {
   return { kind: 'statement', session, statement: statement('SELECT 0') }
 }

@@ -1,26 +1,31 @@
 /**
- * The cause of a mismatch, decided by votes. `engine`, `optimizer`: the reference does not agree with itself.
- * `unstable`: the subject does not agree with itself. `node`: another node of the subject agrees with the reference.
- * `wire`: the subject agrees when the statement is sent in another way. `version`: standalone DuckDB in the subject's
- * version answers as the subject does. `baseline`: the endpoint that the user has named as such shows it, too. `genuine`:
- * the subject differs in every run. `upstream`: the reference has the bug itself.
+ * The component at fault, as decided by attribution runs.
+ *
+ * - `engine`, `optimizer`: the reference disagrees with itself.
+ * - `unstable`: the subject disagrees with itself.
+ * - `node`: a different node of the subject agrees with the reference.
+ * - `wire`: the subject agrees if the statement is sent in a different protocol mode.
+ * - `version`: standalone DuckDB of the subject's version returns the subject's result.
+ * - `baseline`: the mismatch also reproduces on the user's baseline endpoint.
+ * - `upstream`: the reference itself has the bug.
+ * - `genuine`: the subject differs in every run.
  */
 export type Blame =
   | ('engine' | 'optimizer' | 'unstable' | 'node' | 'wire')
   | ('version' | 'baseline' | 'upstream' | 'genuine')
 
 /**
- * Another run of the reduced case, and whether it agrees with the reference's first answer; for `version`, whether it agrees with
- * the subject's.
+ * One rerun of the reduced case, and whether it agrees with the reference's first result. A
+ * `version` run is compared with the subject's result instead.
  */
 export interface AttributionRun {
-  /** What was run, in words: `the reference with its optimizers off`. */
+  /** Describes the run: `the reference with its optimizers off`. */
   readonly voter: string
   readonly about:
     | ('again' | 'engine' | 'optimizer' | 'prepared' | 'version')
     | ('node' | 'wire' | 'subquery' | 'as-text' | 'baseline')
   readonly says: 'agrees' | 'differs' | 'unclear'
-  /** What differed, or why the run proves nothing; empty where it agrees. */
+  /** What differed, or why the run is inconclusive. Empty if it agrees. */
   readonly detail: string
 }
 
@@ -28,15 +33,18 @@ export interface Attribution {
   readonly blame: Blame
   readonly sentence: string
   readonly votes: readonly AttributionRun[]
-  /** What the subject does wrong, where a run has shown more than that the answers differ: `an earlier SET has no effect`. */
+  /** The subject's bug, if an experiment identified it: `an earlier SET has no effect`. */
   readonly diagnosis?: string
-  /** The text that the subject's DuckDB gets in place of the statement, where that explains its answer. */
+  /** The SQL that the subject's DuckDB received instead of the statement, if that explains its result. */
   readonly rewritten?: string
 }
 
 export const UNSENT = 'the result cannot be sent'
 
-/** The values are right as text, and the subquery alone does not make them so: the engine has them, and they are lost on the wire. */
+/**
+ * Returns the run in which casting to text fixed the values although a plain subquery did not. The
+ * engine then computes the right values, and they are lost on the wire.
+ */
 export function rightAsText(votes: readonly AttributionRun[]): AttributionRun | undefined {
   const isWrong = votes.some(({ about, says }) => about === 'subquery' && says === 'differs')
   return votes.find(({ about, says }) => isWrong && about === 'as-text' && says === 'agrees')
@@ -49,7 +57,7 @@ export interface AttributionFacts {
   readonly isAlone?: boolean
 }
 
-/** Decides the cause. The checks have a fixed order, and the first one that the votes confirm wins. */
+/** Decides which component is at fault. The checks run in a fixed order, and the first that applies wins. */
 export function decide(votes: readonly AttributionRun[], suspect: AttributionFacts): Attribution {
   const find = (about: readonly AttributionRun['about'][], says: AttributionRun['says']) =>
     votes.find((vote) => about.includes(vote.about) && vote.says === says)

@@ -6,21 +6,21 @@ import { shortHash } from '../../model/short-hash.js'
 import type { Mismatch } from '../../model/verdict.js'
 import { messageTemplate } from './message-template.js'
 
-/** A node that was started for the run, which has another port each time. */
+/** The address of a node started for this run, whose port changes every time. */
 const LOCAL_NODE = /\b127\.0\.0\.1:\d+/g
 
-/** Hexadecimal digits: enough that two answers of one corpus never share a name. */
+/** Enough hexadecimal digits to avoid collisions within a corpus. */
 const DIGITS = 12
 
 /**
- * Names a statement together with the answers of both sides, or the difference of an end state. With the same seed it is the same
- * in every run, as long as the endpoint neither mends the difference nor adds another one to this statement. Undefined where a
- * statement was not sent, because then nothing is known about it.
+ * Hashes a statement together with the results of both sides, or an end-state difference. For a
+ * given seed, the id is stable across runs until the endpoint fixes the difference or adds another
+ * one to this statement. Returns undefined if the statement was not sent.
  */
 export function answersId(evidence: Evidence, mismatch: Mismatch): string | undefined {
   const { plan, reference, subject, concurrent } = evidence
   const { stepIndex } = mismatch
-  // A server may report something else of itself with the same answers.
+  // The same results can come with different server reports.
   if (concurrent || mismatch.mismatch === 'server-report') return undefined
   if (stepIndex === undefined) {
     const texts = [storedSummary(mismatch), mismatch.reference, mismatch.subject]
@@ -38,7 +38,10 @@ function wasSent(outcome: Outcome): boolean {
   return outcome.kind !== 'unknown' || outcome.isSent !== false
 }
 
-/** Without the order of rows, which may change from run to run, and without names that goldeneye made. */
+/**
+ * Normalizes a step's results: sorts the rows, whose order may vary between runs, and removes
+ * generated names from errors.
+ */
 function said({ outcomes, status }: StepRecord, plan: Plan): unknown {
   const answers = outcomes.map((outcome) => {
     if (outcome.kind === 'rows')

@@ -9,27 +9,27 @@ import type { Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { usesOf } from './uses.js'
 
-/** Whether the server has to split the text. In a pipeline the client does. */
+/** Whether the server must split the text into statements. In a pipeline, the client splits it. */
 export function isSeveralInOne({ sql, delivery }: Statement): boolean {
   return delivery !== 'pipeline' && splitStatements(sql).length > 1
 }
 
-/** Nearly every case has these, so they say nothing about its fault. */
+/** Nearly every case has these features, so they say nothing about its bug. */
 const USUAL =
   /^(?:statement:(?:SELECT|INSERT|CREATE TABLE|CREATE SCHEMA|ATTACH|other)$|operator:(?:\*|=|::)$|clause:.* (?:SELECT|FROM|VALUES|AS|INTO|TABLE|BY|ON|NOT|ALL|CAST|NULL|PRECEDING)$|call:|parameter:.* (?:\d|later)$)/
 
 /**
- * What the statements of a case have that may be the reason for a fault: their kinds, functions, operators, clauses, types, and the
- * ways in which they are sent. With the reference's answers, also the types of results.
+ * Collects the features of a case that could trigger a bug: statement kinds, functions, operators,
+ * clauses, types and protocol modes. Includes result types if the reference's records are given.
  */
 export function featuresOfCase(
   plan: Plan,
   records: readonly StepRecord[] = [],
 ): ReadonlySet<string> {
-  // The name of a table with a list of columns, as in `(VALUES (0)) x(c)`, is no function.
+  // A table alias with a column list, as in `(VALUES (0)) x(c)`, is not a function call.
   const called = new Set(['count', ...statementsOf(plan).flatMap(({ sql }) => usesOf(sql))])
   const all = readStatements(plan, { records, explained: [] }).flatMap((read) => {
-    // A NULL has the same bytes in every type.
+    // NULL has the same encoding in every type, so the type of a NULL parameter is not a feature.
     const params = read.sent.params.filter(({ text }) => text !== null)
     return [
       ...statementFeatures({ ...read, tokens: read.tokens.filter(isNoWordOfType) }, called),
@@ -37,7 +37,8 @@ export function featuresOfCase(
       ...(params.length < read.sent.params.length ? ['a NULL parameter'] : []),
     ]
   })
-  // Each word is a feature: what is wrong with binary parameters is so in a prepared statement and in a pipeline, too.
+  // Each word of the protocol mode is a separate feature, because a bug in binary parameters also
+  // affects prepared statements and pipelines.
   const deliveries = statementsOf(plan).flatMap((one) => {
     const words = printDelivery(one)?.replace(/^(?:prepared|pipeline)/, 'extended $&')
     return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
@@ -46,7 +47,8 @@ export function featuresOfCase(
     if (isSeveralInOne(one)) return 'several statements in one text'
     return splitStatements(one.sql).length === 0 ? 'an empty statement' : []
   })
-  // A clause is the same in a query and in the SELECT of an INSERT; a type in a cast, a parameter and a column.
+  // Drop the context: a clause counts the same in a query and in INSERT ... SELECT, and a type the
+  // same in a cast, parameter or column.
   const named = all
     .filter((one) => !USUAL.test(one))
     .map((one) =>
@@ -55,21 +57,21 @@ export function featuresOfCase(
   return new Set([...named, ...deliveries, ...ofTexts])
 }
 
-/** A case needs these to have rows and to show them, whatever is wrong with them. */
+/** Features that a case needs just to produce and read rows, whatever its bug. */
 const FOR_ROWS =
   /^(?:type:(?:INTEGER|VARCHAR)|WHERE|WITH|function:(?:range|generate_series|count|sum|list))$/
 
-/** The features that say more of a fault than that it needs rows. */
+/** Returns the distinctive features: those not merely needed to produce rows. */
 export function tellingIn(features: ReadonlySet<string>): readonly string[] {
   return [...features].filter((one) => !FOR_ROWS.test(one))
 }
 
-/** The telling features but the types, which a case that was not reduced has by chance. */
+/** Returns the distinctive features except types, which may be incidental in an unreduced case. */
 export function withoutTypes(features: ReadonlySet<string>): readonly string[] {
   return tellingIn(features).filter((one) => !one.startsWith('type:'))
 }
 
-/** `WITH TIME ZONE` is part of a type, and no clause. */
+/** Filters out the tokens of `WITH TIME ZONE`, which is part of a type and not a clause. */
 function isNoWordOfType(_: Token, at: number, all: readonly Token[]): boolean {
   const around = all.slice(Math.max(at - 2, 0), at + 3).map(({ text }) => text.toUpperCase())
   return !around.join(' ').includes('WITH TIME ZONE')

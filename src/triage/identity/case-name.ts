@@ -12,7 +12,7 @@ const FUNCTIONS_MAX = 2
 export interface CaseMismatch {
   /** The kind of mismatch: `type`, `affected-rows`. */
   readonly kind: string | undefined
-  /** The step with the mismatch; undefined for the end state, or where it is unknown. */
+  /** The step with the mismatch. Undefined for the end state, or if the step is unknown. */
   readonly stepIndex?: number
 }
 
@@ -35,7 +35,10 @@ export function slugOf({ plan }: Case, { kind, stepIndex }: CaseMismatch): strin
   return slugged(words.filter((word) => word !== undefined).join('-')) || 'case'
 }
 
-/** Reduces a text to lower-case letters, digits and single dashes. A long one is cut at the end of a word. */
+/**
+ * Reduces a text to lower-case letters, digits and single dashes. Truncates a long text at a word
+ * boundary.
+ */
 export function slugged(text: string): string {
   const slug = text
     .toLowerCase()
@@ -52,7 +55,10 @@ function lastChange(plan: Plan): Statement | undefined {
   return statementsOf(plan).findLast(({ sql }) => !READS.has(statementKind(sql)))
 }
 
-/** The functions that a statement calls, and the type of its parameters or the case's columns if there is only one. */
+/**
+ * Lists the functions that a statement calls, plus the type of its parameters (or else of the
+ * case's columns) if there is only one.
+ */
 function subjectOf(about: Statement, plan: Plan): readonly string[] {
   const functions = [...skeleton(about.sql).matchAll(/\b([a-z]\w*)\(/g)].map(
     ([, name]) => name ?? '',
@@ -65,7 +71,10 @@ function subjectOf(about: Statement, plan: Plan): readonly string[] {
 
 const TABLE = /^\s*CREATE\b[^(]*\bTABLE\b[^(]*\((.*)\)\s*;?\s*$/is
 
-/** The column types of the case's tables. A type that this simple pattern misses is only absent from the name. */
+/**
+ * Lists the column types of the case's tables. The pattern is simple, because a missed type only
+ * affects the name.
+ */
 function declaredTypes(plan: Plan): readonly string[] {
   return statementsOf(plan).flatMap(({ sql }) => {
     const columns = TABLE.exec(sql)?.[1]

@@ -5,8 +5,9 @@ import type { Mismatch } from '../../model/verdict.js'
 const MESSAGE_SHOWN_MAX = 120
 
 /**
- * What changes between two versions of DuckDB, without the statement that shows it. Statements with the same text have the same
- * cause. Example: `an error: Binder Error: Deprecated lambda arrow (->) detected`.
+ * Describes a change between two DuckDB versions independently of the statement. Statements with
+ * the same description share a cause. Example: `an error: Binder Error: Deprecated lambda arrow
+ * (->) detected`.
  */
 export function changeText(
   { mismatch, stepIndex = -1 }: Pick<Mismatch, 'mismatch' | 'stepIndex'>,
@@ -44,11 +45,12 @@ const WORDS: Readonly<Record<string, string>> = {
 const OWN_NAMES =
   /\bFunction with name |\bconfiguration parameter |\bType with name |\bNo function matches /
 
-/** The first sentence of an error, without the expressions and names that belong to one statement. */
+/** Returns the first sentence of an error message, without statement-specific expressions and names. */
 export function messageText(message: string): string {
   const [line = ''] = message.trim().split('\n', 1)
   const [sentence = ''] = line.split(/(?<=[^.])\. /, 1)
-  // What DuckDB itself no longer has is a cause by its name. Tables and columns are the user's.
+  // Keep the names of DuckDB's own functions, settings and types, which identify the cause. Remove
+  // the user's table and column names.
   let text = OWN_NAMES.test(sentence)
     ? sentence.replaceAll(/'([\w.]+)\([^']*\)'/g, '$1')
     : sentence.replaceAll(/"[^"]*"|'[^']*'/g, '...').replaceAll(/(?<=\bwith name )[^\s!]+/g, '...')

@@ -30,28 +30,29 @@ import { usesOf } from './uses.js'
 export interface DifferenceKey {
   readonly oracle: string
   readonly kind: MismatchKind
-  /** The skeleton of the statement with the mismatch; for a mismatch in the end state, of all statements. */
+  /** The skeleton of the mismatching statement, or of all statements for an end-state mismatch. */
   readonly skeleton: string
   /** The distinct types of the statement's columns and parameters, in order of appearance. */
   readonly types: readonly string[]
-  /** How the answers differ, without names and values of the case. */
+  /** The symptom: how the results differ, without the case's names and values. */
   readonly shows: string
   /**
-   * The same text with the error classes of earlier versions, which did not read a DuckDB error inside of a server's own
-   * message. Known differences that they wrote have it; undefined where it is the same.
+   * `shows` with the error classes of earlier versions, which did not recognize a DuckDB error
+   * wrapped in a server's own message. Their known differences contain this text. Undefined if it
+   * equals `shows`.
    */
   readonly formerShows?: string
-  /** Where rows or the end of a text are lost: the size at which they are (size-limit.ts). */
+  /** The size at which rows or text were truncated, if they were (see size-limit.ts). */
   readonly limit?: string
-  /** What several ways to differ have in common. */
+  /** The underlying bug, if several symptoms share one. */
   readonly fault?: string
-  /** The name of the object that does not exist according to the error of one side, with `n` for numbers. */
+  /** The name of the object that one side's error reports as missing, with numbers replaced by `n`. */
   readonly missing?: string
-  /** What changes, where the sides are two versions of DuckDB. */
+  /** Describes the change, for use when the sides are two versions of DuckDB. */
   readonly change?: string
   /** The operators and functions of the statement, or of the objects that differ in the end state. */
   readonly uses?: readonly string[]
-  /** Absent for the text of a result, and for what the subject does in any statement. */
+  /** Absent for results in text format and for systematic mismatches. */
   readonly format?: ValueFormat
   /** The class of the expected value, if it is not ordinary. */
   readonly edge?: string
@@ -68,7 +69,7 @@ export function differenceKeyOf(
   const pattern = differencePattern(evidence, mismatch, types)
   const { limit, fault } = pattern
   const shows = showsIn(mismatch, evidence, pattern)
-  // The mismatch is copied, because for the original `differencePattern` would use the remembered answers.
+  // Copy the mismatch, because the original object would look up its remembered evidence (see seen-in.ts).
   const former = () =>
     differencePattern(withFormerClasses(evidenceOf(mismatch, evidence)), { ...mismatch }, types)
   const formerShows = NAMES_CLASSES.has(mismatch.mismatch) ? differencePatternText(former()) : shows
@@ -113,13 +114,13 @@ function missingIn({ stepIndex }: Mismatch, { reference, subject }: Evidence): s
 
 function showsIn(mismatch: Mismatch, evidence: Evidence, pattern: DifferencePattern): string {
   const { reference, subject } = mismatch
-  // The parameters of a type matter here: DECIMAL(38,2), oid 1114.
+  // Keep the type parameters here: DECIMAL(38,2), oid 1114.
   if (isOneColumn(mismatch, evidence))
     return printReplacement({ expected: reference, actual: subject })
   return differencePatternText(pattern)
 }
 
-/** The kinds of mismatch for which `shows` names the classes of errors. */
+/** The mismatch kinds whose symptom names error classes. */
 const NAMES_CLASSES: ReadonlySet<MismatchKind> = new Set(['outcome', 'error-class', 'crash'])
 
 function withFormerClasses({ reference, subject, ...rest }: Evidence): Evidence {
@@ -132,7 +133,7 @@ function withFormerClasses({ reference, subject, ...rest }: Evidence): Evidence 
   return { ...rest, reference: renamed(reference), subject: renamed(subject) }
 }
 
-/** Whether the mismatch is the type of one column, and not the number of columns or the delivery. */
+/** Whether the mismatch concerns one column's type, rather than the column count or the protocol mode. */
 function isOneColumn(found: Mismatch, { reference, subject }: Evidence): boolean {
   const counts = [reference, subject].map(({ records }) => {
     const outcome = records[found.stepIndex ?? -1]?.outcomes.at(-1)
@@ -142,7 +143,7 @@ function isOneColumn(found: Mismatch, { reference, subject }: Evidence): boolean
   return found.mismatch === 'type' && isLine && counts[0] === counts[1]
 }
 
-/** Kinds of mismatch that do not depend on the statement: what the subject does there, it does in every statement. */
+/** Mismatch kinds that do not depend on the statement: a subject that has one has it for any statement. */
 const OF_ANY_STATEMENT: ReadonlySet<MismatchKind> = new Set([
   'error-class',
   'protocol',
@@ -151,7 +152,7 @@ const OF_ANY_STATEMENT: ReadonlySet<MismatchKind> = new Set([
   'type',
 ])
 
-/** Whether a difference is what the subject does in any statement. */
+/** Whether a difference is systematic: the subject produces it for any statement. */
 export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
   const isNoAnswer = kind === 'crash' || kind === 'hang'
   if (isNoAnswer) return constantFault({ kind, shows }) !== undefined
@@ -161,8 +162,8 @@ export function isOfAnyStatement({ kind, shows }: Pick<DifferenceKey, 'kind' | '
 }
 
 /**
- * Whether a difference may be only in how the subject reports what it has done. A server that has one has it in nearly every case,
- * so it must not hide what the statements have left.
+ * Whether a difference may concern only how the subject reports what it did. Such a difference
+ * appears in nearly every case, so it must not mask the effects of the statements.
  */
 export function isOfReporting(key: DifferenceKey): boolean {
   const { kind, shows } = key
@@ -170,12 +171,12 @@ export function isOfReporting(key: DifferenceKey): boolean {
   return isOfAnyStatement(key) || kind === 'status' || kind === 'affected-rows'
 }
 
-/** What a difference looks like, whatever its statement, and whichever oracle has noticed it. */
+/** Returns a key for a difference's symptom, independent of its statement and oracle. */
 export function symptomOf({ kind, shows }: DifferenceKey): string {
   return JSON.stringify([kind, withUnreadAsRows(shows)])
 }
 
-/** The reference has answered with rows, even where goldeneye cannot read them. */
+/** Treats a reference result that goldeneye could not read as rows, since the reference did return rows. */
 export function withUnreadAsRows(shows: string): string {
   const outcome = parseWrongOutcome(shows)
   return outcome?.expected === 'error not-sent'
@@ -183,7 +184,10 @@ export function withUnreadAsRows(shows: string): string {
     : shows
 }
 
-/** What a difference looks like in statements of the same form, whichever oracle has noticed it. Each is looked into once. */
+/**
+ * Returns a key for a symptom in statements with the same skeleton, independent of the oracle. Each
+ * key is triaged once.
+ */
 export function formOf({ kind, skeleton, shows, limit, format }: DifferenceKey): string {
   return JSON.stringify([kind, skeleton, shows, limit, format])
 }

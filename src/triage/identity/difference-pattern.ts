@@ -31,22 +31,28 @@ import { messageText } from './change-text.js'
 import { evidenceOf } from './seen-in.js'
 import { sizeLimit } from './size-limit.js'
 
-/** How the answers of a finding differ, regardless of the statement and its values. */
+/** How the results of a mismatch differ, regardless of the statement and its values. */
 export interface DifferencePattern {
   /** `rounded`, `infinity became NULL`, `fewer rows`, `rows where error conversion was right`. */
   readonly how: string
-  /** The innermost type that differs; undefined where no value differs. `inside` lists the types that contain it. */
+  /**
+   * The innermost type that differs, or undefined if no value differs. `inside` lists the types
+   * that contain it.
+   */
   readonly type?: string
   readonly inside: readonly string[]
-  /** Where rows or the end of a text are lost: the size at which they are (size-limit.ts). */
+  /** The size at which rows or text were truncated, if they were (see size-limit.ts). */
   readonly limit?: string
-  /** What several ways to differ have in common: a text that no client can read, with `n` for numbers, or the order of fields. */
+  /**
+   * The underlying bug, if several symptoms share one: for example reordered fields, or an
+   * unreadable text with numbers replaced by `n`.
+   */
   readonly fault?: string
 }
 
 /**
- * How the answers of a mismatch differ, regardless of the statement. It has no names, numbers or texts of the values,
- * so that two cases with the same fault have the same pattern.
+ * Describes how the results of a mismatch differ. The pattern contains no names or values, so two
+ * cases with the same bug get the same pattern.
  */
 export function differencePattern(
   asCame: Evidence,
@@ -107,7 +113,7 @@ function otherAnswer(evidence: Evidence, mismatch: Mismatch): DifferencePattern 
   return plain(isOutage(mismatch) ? storedSummary(mismatch) : answers(evidence, mismatch))
 }
 
-/** The pattern of a hang where every statement of the text was answered, and only ReadyForQuery is missing. */
+/** Returns the pattern of a hang in which every statement was answered and only ReadyForQuery is missing. */
 function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | undefined {
   const [before, last] = answersAt(evidence, mismatch).slice(-2)
   if (!before?.[0] || !last || last[0]) return undefined
@@ -115,7 +121,10 @@ function notReady(evidence: Evidence, mismatch: Mismatch): DifferencePattern | u
   return { ...plain(printWrongOutcome({ expected: answerKind(before[0]), actual: fault })), fault }
 }
 
-/** Why no session could be opened, or the error that the server sent before it closed the connection. */
+/**
+ * Describes why no session could be opened, or the error that the server sent before closing the
+ * connection.
+ */
 function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
   for (const [ours, said] of answersAt(evidence, mismatch)) {
     if (said?.kind === 'unknown' && said.isOpened === false)
@@ -128,15 +137,15 @@ function whyLost(evidence: Evidence, mismatch: Mismatch): Pick<DifferencePattern
 
 const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 
-/** A SQLSTATE that is sent where another is due is one fault, for any error and whichever oracle notices it. */
+/** Treats each wrong SQLSTATE as one bug, whichever error carries it and whichever oracle notices it. */
 function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const { code, facts } = decodeMismatch(mismatch)
   const how = code && !facts.divergence ? storedSentence({ code }) : undefined
   const pattern = how === undefined ? plain(answers(evidence, mismatch)) : { how, inside: [] }
   const said = answersAt(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
-  // A mismatch of concurrent clients has no step.
+  // A mismatch between concurrent clients has no step, so fall back to its facts.
   const sqlstate = said?.kind === 'error' ? said.sqlstate : facts.actual
-  // An error in a server's own words may be internal by nothing but its SQLSTATE.
+  // If the server words an error itself, only the SQLSTATE may mark it as internal.
   const isOnlyByCode =
     said?.kind === 'error' &&
     sqlstate === 'XX000' &&
@@ -146,19 +155,22 @@ function wrongClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   return isOfSqlstate ? { ...pattern, fault: `SQLSTATE ${sqlstate}` } : pattern
 }
 
-/** The pattern as text: `DOUBLE in LIST: rounded`. */
+/** Formats a pattern: `DOUBLE in LIST: rounded`. */
 export function differencePatternText({ how, type, inside }: DifferencePattern): string {
   const place = inside.map((container) => ` in ${container}`).join('')
   return type === undefined ? how : `${type}${place}: ${how}`
 }
 
-/** A row with one wrong length is unreadable in whichever way its other bytes make it. */
+/**
+ * Merges the violations that one wrong length field can cause, which depend on the bytes that
+ * happen to follow it.
+ */
 export function withoutStrayBytes(pattern: string): string {
   const { code } = decodeViolation(pattern)
   return code === 'wrong-length' || code === 'unknown-message' ? 'a wrong length' : pattern
 }
 
-/** Replaces numbers by `n`, except in names such as UTF-8. */
+/** Builds a pattern without a type. Replaces numbers with `n`, except in names such as UTF-8. */
 function plain(how: string): DifferencePattern {
   return { how: how.replaceAll(/(?<!\w|\w-|')-?\d+/g, 'n'), inside: [] }
 }
@@ -167,7 +179,7 @@ const NUMBER = /[-+]?\d+(?:\.\d+)?/g
 
 type MismatchStep = Pick<Mismatch, 'stepIndex'>
 
-/** The answers of both sides to each statement of a step's text, in pairs. */
+/** Pairs up both sides' outcomes for each statement of a step. */
 function answersAt({ reference, subject }: Evidence, { stepIndex = -1 }: MismatchStep) {
   const [ours, theirs] = [reference.records[stepIndex], subject.records[stepIndex]]
   const count = Math.max(ours?.outcomes.length ?? 0, theirs?.outcomes.length ?? 0)
@@ -178,8 +190,8 @@ function answersAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatc
 }
 
 /**
- * How a value differs. The wire oracle compares two ways to send one statement and may report the step with the correct
- * answer; then the other step is examined.
+ * Describes how a value differs. The wire oracle compares ways of sending one statement and may
+ * report the step with the correct result, so its counterparts are examined too.
  */
 function mannerIn(
   evidence: Evidence,
@@ -201,7 +213,10 @@ function mannerIn(
   return undefined
 }
 
-/** Recognises a list that comes as `[1, 2]` in one delivery and as an array in another. COPY has no types, so each alone is right. */
+/**
+ * Recognizes a list that arrives as `[1, 2]` in one protocol mode and as an array in another. COPY
+ * has no types, so each result is valid by itself.
+ */
 function betweenDeliveries(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const counts = [mismatch.stepIndex, ...sameSteps(evidence, mismatch)].flatMap(
     (stepIndex = -1) => {
@@ -229,37 +244,41 @@ const BY_NAME: CanonicalValueFold = {
 
 const NUL = '\\u0000'
 
-/** No text of a value begins with a control character, also not in a list. The byte ff is in no UTF-8. */
+/**
+ * Detects raw bytes: no value's text starts with a control character, even inside a list, and the
+ * byte ff never occurs in UTF-8.
+ */
 const RAW = /^\W?[\p{Cc}\xff]/u
 
 function faultOfAnyType({ reference, subject }: DifferingCell, type: DuckType): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => foldCanonical(cell, type, BY_NAME))
   if (ours === theirs) return FAULTS.reorderedFields
-  // Any text is a value of an opaque type, so no reader refuses these.
+  // An opaque type accepts any text, so no reader rejects these bytes.
   if (subject?.startsWith('?"') && subject.includes(NUL) && !reference?.includes(NUL))
     return FAULTS.rawBytes
   if (isUnquoted({ reference, subject }, type, inBraces)) return FAULTS.unquotedElements
-  // DuckDB's own text of an ARRAY has no quotes.
+  // DuckDB's own text form of an ARRAY has no quotes.
   if (isUnquoted({ reference, subject }, type, listText)) return FAULTS.nestedText
   const ofElements = isTextual(type) && mannerOfElements({ reference, subject })
   if (ofElements) return ofElements
-  // What a server sends for NULL is unreadable in most types, and another value in a string.
+  // A wrongly encoded NULL is unreadable in most types, but reads as a different value in a string.
   const text =
     unreadable(subject ?? '', type) ?? (reference === null && subject ? subject : undefined)
   if (RAW.test(text ?? '')) return FAULTS.rawBytes
   if (/^(?:\[|\{"[^"]*":)/.test(text ?? '')) return FAULTS.nestedText
   const shape = text?.replaceAll(NUMBER, 'n')
-  // The number that DuckDB stores for infinity is a year that only some types can hold. In the others it cannot be read.
+  // DuckDB stores infinity as a number that reads as a far-off year. Some types can hold that year,
+  // and in the others it is unreadable.
   if (/^-?infinity$/.test(reference ?? '') && /n:n|^\+?n+$/.test(shape ?? ''))
     return FAULTS.finiteInfinity
-  // A bare number is the wrong text of many types, each for a reason of its own.
+  // Many types wrongly arrive as a bare number, each for a different reason.
   return shape === 'n' ? undefined : shape
 }
 
-/** These show in the text of a list, whatever its elements are. */
+/** Symptoms that are visible in a list's text, whatever its element type. */
 const OF_ELEMENTS: readonly string[] = [SYMPTOMS.lostNullElements, SYMPTOMS.emptyAsNull]
 
-/** For a list of JSON or VARIANT, which is compared as a whole. */
+/** Finds an element-level symptom in a list of JSON or VARIANT, which is compared as a whole. */
 function mannerOfElements({ reference, subject }: DifferingCell): string | undefined {
   const [ours, theirs] = [reference, subject].map((cell) => {
     const inner = /^\?"\[(.*)\]"$/s.exec(cell ?? '')?.[1]
@@ -271,7 +290,10 @@ function mannerOfElements({ reference, subject }: DifferingCell): string | undef
   return found && OF_ELEMENTS.includes(found.how) ? found.how : undefined
 }
 
-/** Whether a list came as its bare elements, although some need quotes. Clients then lose, split or change these. */
+/**
+ * Whether a list arrived without the quotes that some of its elements need. Clients then lose,
+ * split or alter those elements.
+ */
 function isUnquoted(
   { reference, subject }: DifferingCell,
   type: DuckType,
@@ -279,7 +301,7 @@ function isUnquoted(
 ): boolean {
   if ((type.id !== 'LIST' && type.id !== 'ARRAY') || reference === null || subject === null)
     return false
-  // Such a list is compared by its text.
+  // A list of an opaque type is compared as text.
   if (isTextual(type)) return reference.replace(/^\?"\[(.*)\]"$/s, '?"{$1}"') === subject
   const fold: CanonicalValueFold = { ...CANONICAL_FOLD, element: (cell) => cell ?? 'NULL', list }
   const text = type.name.startsWith('VARCHAR[') && foldCanonical(reference, type, fold)
@@ -299,7 +321,7 @@ function brokenProtocol(evidence: Evidence, mismatch: Mismatch): DifferencePatte
   const outcomes = answersAt(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
   const violation = outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
   const pattern = plain(violation?.what ?? storedSummary(mismatch))
-  // The format that came, whichever was asked for or described.
+  // Identify the bug by the format that arrived, whichever was requested or described.
   if (FORMATS.has(mismatch.subject)) return { ...pattern, fault: mismatch.subject }
   const before =
     violation &&
@@ -311,8 +333,8 @@ function brokenProtocol(evidence: Evidence, mismatch: Mismatch): DifferencePatte
 }
 
 /**
- * The two types without their parameters and without the name of the column. Where several columns differ, the text
- * does not list them.
+ * Describes a type mismatch without type parameters or the column name. If several columns differ,
+ * they are not listed.
  */
 function typesText(evidence: Evidence, mismatch: Mismatch): string {
   const sides = [mismatch.reference, mismatch.subject].map(lastLine)
@@ -327,7 +349,10 @@ function typesText(evidence: Evidence, mismatch: Mismatch): string {
   return printReplacement({ expected, actual })
 }
 
-/** The oracle `wire` sees a lost precision as two deliveries whose types differ only in their modifiers. */
+/**
+ * Detects lost precision. The `wire` oracle sees it as two protocol modes whose types differ only
+ * in their modifiers.
+ */
 function ofPrecision(mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
   const bare = (types: string) => lastLine(types).replaceAll(/ modifier \d+/g, '')
   const isLost =
@@ -340,7 +365,7 @@ function lastLine(text: string): string {
   return text.split('\n').at(-1) ?? ''
 }
 
-/** The kind of object that differs, without its name and without names of nodes. */
+/** Returns the kind of object that differs, without object or node names. */
 function withoutNames(found: Mismatch): string {
   return found.mismatch === 'column-names'
     ? 'other names'
@@ -351,7 +376,8 @@ function moreOrFewer(evidence: Evidence, mismatch: Mismatch): DifferencePattern 
   const sizes = answersAt(evidence, mismatch).map((pair) => pair.map(sizeOf))
   const firstDifference = sizes.find(([ours, theirs]) => ours !== theirs)
   const [ours = 0, theirs = 0] = firstDifference ?? []
-  // A server that does not count changed rows says the same number, whether more or fewer were changed.
+  // A server that does not count affected rows always reports the same number, whether that is too
+  // high or too low.
   const fault = mismatch.mismatch === 'affected-rows' ? { fault: `${theirs} changed` } : {}
   if (theirs >= ours) return { ...plain('more rows'), ...fault }
   return { ...plain('fewer rows'), ...fault, limit: sizeLimit(theirs, 'rows') }

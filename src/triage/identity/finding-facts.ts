@@ -10,8 +10,8 @@ import type { FindingFacts } from './fingerprint.js'
 import { asBlamed, culprit } from './signature.js'
 
 /**
- * Collects the facts from which a finding's id is computed. `types` are those of the subject's profile, by which its
- * values are read.
+ * Collects the facts from which a finding's id is computed. `types` comes from the subject's
+ * profile and is used to read its values.
  */
 export function findingFacts(
   oracle: Oracle,
@@ -31,7 +31,10 @@ export function findingFacts(
   }
 }
 
-/** The index of the first statement of a text whose answers differ; the last one where none differs by itself. */
+/**
+ * Returns the index of the first statement in a multi-statement text whose results differ, or the
+ * last index if none differs individually.
+ */
 function partedAt(
   { reference, subject }: Evidence,
   { stepIndex = -1 }: Mismatch,

@@ -8,7 +8,7 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { answerKind, type DifferencePattern } from './difference-pattern.js'
 import { contextOf, deliveriesOf } from './preconditions.js'
 
-/** Increase this with every change by which an existing finding would get another id. */
+/** Increment this whenever a change would give an existing finding a different id. */
 export const FINGERPRINT_VERSION = 2
 
 const DIGITS = 8
@@ -19,17 +19,21 @@ export interface FindingFacts {
   readonly mismatch: Mismatch
   /** The statement with the mismatch; empty for the end state. */
   readonly culprit: string
-  /** The index of that statement in its text, from 0. The statements before it count as preconditions. */
+  /**
+   * The zero-based index of that statement in a multi-statement text. Earlier statements count as
+   * preconditions.
+   */
   readonly part: number
   readonly evidence: Evidence
   readonly showing: DifferencePattern
 }
 
 /**
- * The id of a finding, `GE-` and eight hexadecimal digits. It is computed from the *reduced* case: the oracle, the kind
- * of mismatch, how the answers differ, the skeleton of the statement, the types that differ, the deliveries that
- * matter, what had to happen before, the profiles, and the kind or error class of each answer. Seeds, values, versions,
- * times and row numbers are left out, so the same finding has the same id in every run.
+ * Computes a finding's id: `GE-` and eight hexadecimal digits. It hashes these facts about the
+ * *reduced* case: the oracle, the mismatch kind, the symptom, the statement's skeleton, the
+ * differing types, the relevant protocol modes, the preconditions, the profiles, and each result's
+ * kind or error class. Seeds, values, versions, times and row numbers are excluded, so a finding
+ * has the same id in every run.
  */
 export function fingerprint(facts: FindingFacts): string {
   return idOf(identity(facts))
@@ -41,8 +45,8 @@ export function idOf(parts: readonly unknown[]): string {
 }
 
 /**
- * The parts of a finding's id, for people to read: how the answers differ, the statement's skeleton, and the types and
- * preconditions.
+ * Returns the parts of a finding's id in readable form: the symptom, the statement's skeleton, and
+ * the types and preconditions.
  */
 export function signatureLines(facts: FindingFacts): readonly string[] {
   const { mismatch, showing, evidence, part } = facts
@@ -57,12 +61,12 @@ export function signatureLines(facts: FindingFacts): readonly string[] {
   ]
 }
 
-/** Empty for a small answer, because the names of such findings are older than the limits. */
+/** Empty for a small result, to preserve the ids that such findings had before size limits were recorded. */
 function limitText({ limit }: DifferencePattern): string {
   return limit === undefined || limit === 'none' ? '' : `cut at ${limit}`
 }
 
-/** Kinds of mismatch that concern a statement as a whole. Here the kind of the statement matters, not its text. */
+/** Mismatch kinds that concern a statement as a whole, so only the statement's kind matters, not its text. */
 const ABOUT_STATEMENTS: ReadonlySet<MismatchKind> = new Set([
   'status',
   'tag',
@@ -81,7 +85,10 @@ function shapeOf(facts: FindingFacts): string {
   return [...new Set(kinds)].join('; ') || 'an empty text'
 }
 
-/** Whether both sides fail with the same class of error. Then any statement that fails shows the mismatch. */
+/**
+ * Whether both sides fail with the same error class. If so, any failing statement reproduces the
+ * mismatch.
+ */
 function failsAlike(facts: FindingFacts): boolean {
   const [ours, theirs] = [answerAt(facts, 'reference'), answerAt(facts, 'subject')]
   return ours === theirs && ours.startsWith('error ')
@@ -103,7 +110,7 @@ function hasNoAnswers(facts: FindingFacts): boolean {
   return mismatch === 'invariant' || mismatch === 'server-report' || failsAlike(facts)
 }
 
-/** Kinds of mismatch that the type of any column or parameter may have caused. */
+/** Mismatch kinds that the type of any column or parameter may have caused. */
 const ABOUT_COLUMNS: ReadonlySet<MismatchKind> = new Set([
   'outcome',
   'error-class',
@@ -112,7 +119,7 @@ const ABOUT_COLUMNS: ReadonlySet<MismatchKind> = new Set([
   'hang',
 ])
 
-/** The types that differ. The types of other columns are left out, because they say nothing about the mismatch. */
+/** Lists the types that differ. The types of other columns say nothing about the mismatch. */
 function typesText(facts: FindingFacts): string {
   const { type, inside } = facts.showing
   if (type !== undefined) return [type, ...inside.map((container) => `in ${container}`)].join(' ')
@@ -120,7 +127,10 @@ function typesText(facts: FindingFacts): string {
   return [...new Set(involvedTypes(facts).map(withoutParameters))].join(', ')
 }
 
-/** A type without its parameters. Not parsed, because the type of a parameter may be any text that a user wrote. */
+/**
+ * Strips a type's parameters. It does not parse the type, because a query parameter's type may be
+ * any user-written text.
+ */
 function withoutParameters(name: string): string {
   return name.endsWith(']') ? 'LIST' : name.replace(/\(.*$/s, '')
 }
@@ -128,7 +138,7 @@ function withoutParameters(name: string): string {
 function answerAt({ mismatch, evidence, part }: FindingFacts, side: 'reference' | 'subject') {
   const record = evidence[side].records.find(({ stepIndex }) => stepIndex === mismatch.stepIndex)
   const outcome = record?.outcomes[part] ?? record?.outcomes.at(-1)
-  // The kind of protocol violation, without lengths and numbers of columns.
+  // Keep the kind of protocol violation, but not lengths or column counts.
   if (outcome?.kind === 'violation') return `violation ${outcome.what.replaceAll(/-?\d+/g, 'n')}`
   return answerKind(outcome)
 }

@@ -4,8 +4,9 @@ import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens } from '../../sql/lexer.js'
 
 /**
- * The first line of an error message, without quoted texts, numbers, addresses and the names of the plan. For example,
- * `Table with name t0 does not exist!` and the same message about t1 have one template.
+ * Returns the first line of an error message without quoted text, numbers, addresses and the plan's
+ * identifiers. For example, `Table with name t0 does not exist!` and the same message about t1
+ * share a template.
  */
 export function messageTemplate(message: string, plan: Plan): string {
   const names = namesIn(plan)
@@ -14,7 +15,7 @@ export function messageTemplate(message: string, plan: Plan): string {
     line
       .replaceAll(/"[^"]*"|'[^']*'/g, '_')
       .replaceAll(/\$\{[^}]*\}|\b0x[\da-f]{8,}/g, '_')
-      // The s of "DuckDB's" is no column s.
+      // The lookbehind keeps the s in "DuckDB's" from matching a column named s.
       .replaceAll(/(?<!\p{L}')[\p{L}_][\p{L}\p{N}_]*/gu, (word) =>
         names.has(word.toLowerCase()) ? '_' : word,
       )
@@ -22,7 +23,7 @@ export function messageTemplate(message: string, plan: Plan): string {
   )
 }
 
-/** With a column `name` in the plan, "the given name" becomes "the given _", too. So `_` matches any word. */
+/** `_` matches any word, because a column called `name` also turns "the given name" into "the given _". */
 export function isSameTemplate(one: string, other: string): boolean {
   const [ours = [], theirs = []] = [one, other].map((text) => text.split(/([\p{L}\p{N}_]+)/u))
   const isSame = (word: string, at: number) =>

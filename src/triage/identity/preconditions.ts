@@ -5,8 +5,8 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
 /**
- * The deliveries that matter for a finding: first that of the statement with the mismatch, then those of the other
- * steps. In a reduced case every special delivery that is left is necessary.
+ * Lists the protocol modes relevant to a finding: the mismatching statement's first, then those of
+ * the other steps. In a reduced case, every remaining non-default mode is necessary.
  */
 export function deliveriesOf(plan: Plan, culprit: number | undefined): readonly string[] {
   const step = culprit === undefined ? undefined : plan.steps[culprit]
@@ -17,7 +17,7 @@ export function deliveriesOf(plan: Plan, culprit: number | undefined): readonly 
 
 function wayOf(step: Step): readonly string[] {
   const way = step.kind === 'statement' ? printDelivery(step.statement) : undefined
-  // The number of rows in a page, and the time until a cancel request, do not matter.
+  // The page size and the delay before a cancel request do not matter.
   return way === undefined ? [] : [way.replaceAll(/\d+/g, 'n')]
 }
 
@@ -25,10 +25,10 @@ function wayOf(step: Step): readonly string[] {
 const USUAL = new Set(['CREATE TABLE', 'CREATE SCHEMA', 'INSERT', 'SELECT', 'ATTACH', 'USE'])
 
 /**
- * What had to happen before the statement with the mismatch, other than creating and filling tables: the kinds of the
- * earlier statements in alphabetical order, whether one fails, and whether sessions were opened, closed or cancelled.
- * For a mismatch in the end state, the whole case counts. `part` is the index of the statement in its own text; the
- * statements before it count, too.
+ * Lists what had to happen before the mismatching statement, apart from creating and filling
+ * tables. The sorted list has the kinds of the earlier statements, whether one failed, and whether
+ * sessions were opened, closed or canceled. For an end-state mismatch, the whole case counts.
+ * `part` is the statement's index in a multi-statement text, whose earlier statements also count.
  */
 export function contextOf(
   { plan, reference }: Evidence,
@@ -49,7 +49,7 @@ function happened(step: Step, at: number, { records }: History): readonly string
   return splitStatements(step.statement.sql).map(({ text }, index) => {
     const outcome = outcomes[index]
     const kind = statementKind(text)
-    // Both sides refuse the statement, so its kind and the error do not matter.
+    // Both sides reject the statement, so its kind and its error do not matter.
     return outcome?.kind === 'error' ? 'a statement fails' : kind
   })
 }

@@ -7,7 +7,10 @@ export function rememberEvidence(mismatch: Mismatch, evidence: Evidence): void {
   seenIn.set(mismatch, evidence)
 }
 
-/** The answers in which a mismatch is the first difference. In those as they came, another one may stand before it. */
+/**
+ * Returns the masked evidence in which a mismatch is the first difference. In the raw evidence,
+ * another difference may precede it.
+ */
 export function evidenceOf(mismatch: Mismatch, asCame: Evidence): Evidence {
   return seenIn.get(mismatch) ?? asCame
 }

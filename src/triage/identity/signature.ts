@@ -24,24 +24,30 @@ export interface FoundMismatch {
 }
 
 /**
- * What must stay the same while a case is reduced, so that the reduction does not end at another finding. It is strict
- * enough to tell two bugs of one case apart, and leaves out everything that reduction changes: names, values, columns
- * and rows.
+ * The properties that must stay the same during reduction, so that the reducer does not drift to a
+ * different bug. A signature is strict enough to separate two bugs in one case, and omits
+ * everything that reduction changes: names, values, columns and rows.
  */
 export interface MismatchSignature {
   readonly oracle: string
   readonly mismatch: Mismatch['mismatch']
-  /** The kinds of the statements in the text with the mismatch, such as `SELECT`; empty for the end state. */
+  /** The statement kinds in the mismatching text, such as `SELECT`. Empty for the end state. */
   readonly verbs: ReadonlySet<string>
-  /** Each side's answer: `ok`, or the class of an error, with its message where the errors are what differs. */
+  /**
+   * Each side's result: `ok` or an error class, plus the message template if the mismatch is about
+   * errors.
+   */
   readonly answers: readonly [reference: string, subject: string]
-  /** How the answers differ, without names and values. */
+  /** How the results differ, without names and values. */
   readonly pattern: string
-  /** How often statements of each kind fail on the reference. In a smaller case no more of them may fail. */
+  /** How many statements of each kind fail on the reference. A smaller case must not have more failures. */
   readonly failures: ReadonlyMap<string, number>
-  /** Whether the oracle finds the same mismatch in the reference's answers. Set only where it does not in the original case. */
+  /**
+   * Whether the oracle finds the same mismatch in the reference's own results. Set only if it does
+   * not in the original case.
+   */
   readonly blamesReference?: (plan: Plan, reference: History) => boolean
-  /** The types of the subject's profile, by which its values are read. */
+  /** The types from the subject's profile, used to read its values. */
   readonly types: Profile['types']
 }
 
@@ -69,17 +75,18 @@ export function signatureOf(
   }
 }
 
-/** The parts of a signature that depend on the finding, as one text. It is equal for equal findings. */
+/** Serializes the finding-specific parts of a signature. Equal findings give equal texts. */
 export function signatureText(signature: MismatchSignature): string {
   const { oracle, mismatch, verbs, answers, pattern, failures } = signature
   return JSON.stringify([oracle, mismatch, [...verbs], answers, pattern, [...failures]])
 }
 
-/** The first mismatch of the trial with this signature; undefined where there is none. */
+/** Returns the trial's first mismatch with this signature, if any. */
 export function showsAgain(trial: Trial, signature: MismatchSignature): Mismatch | undefined {
   if (!trial.evidence.concurrent)
     return mismatchesOf(trial).find((shown) => !differsFrom(signature, shown, trial))?.mismatch
-  // No two runs of clients have the same statements, so only the oracle and the kind can be compared.
+  // Concurrent clients send different statements in every run, so only the oracle and the kind can
+  // be compared.
   const own = trial.verdicts.find(({ oracle }) => oracle.name === signature.oracle)?.verdict
   return own?.kind === 'mismatch' && own.mismatch === signature.mismatch ? own : undefined
 }
@@ -101,8 +108,8 @@ function differsFrom(
 }
 
 /**
- * The kinds of statements that fail more often on the reference than in the original case. Then the reduction has
- * removed something that they need.
+ * Returns the statement kinds that fail more often on the reference than they did in the original
+ * case, which means that reduction removed something they need.
  */
 export function failsAnew(
   plan: Plan,
@@ -115,11 +122,11 @@ export function failsAnew(
 }
 
 /**
- * Whether the reference still answers any step as it answered the one with the mismatch. Without such a step the case
- * cannot show the finding.
+ * Whether any step still gets the reference result that the mismatching step got. Without such a
+ * step, the case cannot reproduce the finding.
  */
 export function mayShow(plan: Plan, reference: History, signature: MismatchSignature): boolean {
-  // Without the pause, the server would end during the next candidate.
+  // Without the final liveness check, the server would exit during the next candidate.
   if (signature.pattern === SYMPTOMS.exitsAfterResponse)
     return isLivenessCheck(plan, plan.steps.length - 1)
   const [wanted] = signature.answers
@@ -131,7 +138,10 @@ export function mayShow(plan: Plan, reference: History, signature: MismatchSigna
   })
 }
 
-/** The mismatch at the step that identifies it: for a server that ends after an answer, that is the answered one. */
+/**
+ * Moves a mismatch to the step to blame. If the server exits after a response, that is the answered
+ * step, not the one that lost its connection.
+ */
 export function asBlamed(mismatch: Mismatch, plan: Plan): Mismatch {
   const stepIndex = mismatch.mismatch === 'crash' && answeredBefore(plan, mismatch.stepIndex)
   return typeof stepIndex === 'number' ? { ...mismatch, stepIndex } : mismatch
@@ -141,7 +151,7 @@ export function culprit({ stepIndex }: { readonly stepIndex?: number }, plan: Pl
   return statementAt(plan, stepIndex)?.sql ?? ''
 }
 
-/** A server may report something when the next statement is already there, so that none is decisive. */
+/** A server report can arrive after the next statement was sent, so it is tied to no statement kind. */
 function verbsAt(mismatch: Mismatch, plan: Plan): ReadonlySet<string> {
   if (mismatch.mismatch === 'server-report') return new Set()
   return verbsOf(culprit(mismatch, plan))
@@ -164,7 +174,8 @@ function answersOf(
   if (mismatch === 'server-report') return ['', '']
   const [left, right] = [reference, subject].map((history) => {
     const outcomes = history.records[stepIndex ?? -1]?.outcomes ?? []
-    // A broken message after an error is a second fault. It is ignored, so that the error can be reduced to a simple query.
+    // A malformed message after an error is a second bug. Ignore it, so that the error can be
+    // reduced to a simple query.
     const isBehindError =
       ABOUT_ERRORS.has(mismatch) &&
       outcomes.at(-1)?.kind === 'violation' &&
@@ -182,7 +193,7 @@ function lastOutcome({ records }: History, stepIndex: number): Outcome | undefin
   return records[stepIndex]?.outcomes.at(-1)
 }
 
-/** `rows` and `done` are both `ok`, because the reduction may remove a RETURNING. */
+/** Maps both `rows` and `done` to `ok`, because reduction may remove a RETURNING clause. */
 function answer(outcome: Outcome | undefined): string {
   return answerKind(outcome).replace(/^(?:rows|done)$/, 'ok')
 }

@@ -2,10 +2,10 @@ import { cachedByText } from '../../sql/cached-by-text.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 
-/** Too frequent to be the reason why the values of a statement change. */
+/** Too common to explain why a statement's values change. */
 const COMMON = new Set(['(', ')', '[', ']', '{', '}', ',', ';', '.', ':', '::', '=', '*', 'count'])
 
-/** After one of these, a name before a bracket has a list of columns and is no function. */
+/** After these tokens, `name(` starts a column list rather than a function call. */
 const BEFORE_COLUMNS = /^(?:into|table|exists|view|on|with|recursive|as|index|\.|\))$/i
 
 /** The operators and functions of a statement, such as `~`, `//`, `X''` and `list_transform`. */

@@ -3,16 +3,22 @@ import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { featuresOfCase, tellingIn, withoutTypes } from './case-features.js'
 
-/** Recognises writes like the wrong one of a smallest case: the same kind of statement, with its features, in a case with its types. */
+/**
+ * Recognizes writes that resemble the wrong write of a reduced case: the same statement kind and
+ * features, in a case with the same types.
+ */
 export class WriteKind {
-  /** The smallest case up to its write. */
+  /** The reduced case, up to and including its write. */
   readonly plan: Plan
   readonly kind: string | undefined
   private readonly features: readonly string[]
-  /** These are often those of a table, and not in the write itself. */
+  /**
+   * Taken from the whole case, because types usually appear in the table definition rather than in
+   * the write.
+   */
   private readonly types: readonly string[]
 
-  /** Leave `needsTypes` off where the case is not minimal: then its types may not matter. */
+  /** Pass false for `needsTypes` if the case is not minimal, because its types may then be incidental. */
   constructor(plan: Plan, stepIndex: number, needsTypes: boolean) {
     const steps = plan.steps.slice(0, stepIndex + 1)
     this.plan = { ...plan, steps }
@@ -26,7 +32,10 @@ export class WriteKind {
     return new Set([...this.features, ...this.types])
   }
 
-  /** False for a plain INSERT, after which nearly every mismatch comes. */
+  /**
+   * Whether the write has distinctive features. False for a plain INSERT, which precedes nearly
+   * every mismatch.
+   */
   get isTelling(): boolean {
     return this.needs.size > 0
   }
@@ -35,7 +44,7 @@ export class WriteKind {
     return this.kind === 'COMMIT'
   }
 
-  /** The indices of such writes among the steps up to this one. */
+  /** Returns the indices of the matching writes up to and including `stepIndex`. */
   allIn(plan: Plan, stepIndex: number): readonly number[] {
     const steps = plan.steps.slice(0, stepIndex + 1)
     const all = steps.flatMap((step, at) => (this.isLike(step, plan) ? at : []))
@@ -47,7 +56,7 @@ export class WriteKind {
   leftOutOf(plan: Plan): Plan {
     const steps = plan.steps.flatMap((step): readonly Step[] => {
       if (step.kind !== 'statement' || !this.isLike(step, plan)) return [step]
-      // Left out alone, a ROLLBACK would leave its transaction open for everything after it.
+      // Replace a ROLLBACK with COMMIT. Removing it would leave its transaction open for all later steps.
       const statement = { ...step.statement, sql: 'COMMIT' }
       return kindsOf(step).join() === 'ROLLBACK' ? [{ ...step, statement }] : []
     })

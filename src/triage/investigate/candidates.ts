@@ -28,7 +28,7 @@ import {
 } from '../identity/signature.js'
 
 export interface CandidateCounts {
-  /** Rejected because of the reference's answer, without running on the subject. */
+  /** Candidates rejected on the reference's result alone, without running on the subject. */
   reference: number
   subject: number
 }
@@ -42,24 +42,27 @@ export interface CandidateSettings {
   readonly settings: TrialSettings
   readonly attempts: () => number
   /**
-   * Whether answers are kept in a journal. Then a lost target or the end of the run is thrown as an error, because the
-   * journal would keep it as an answer.
+   * Whether results are stored in a journal. If so, losing the target or reaching the end of the
+   * run throws, because the journal would otherwise store it as a result.
    */
   readonly isKept?: boolean
 }
 
-/** Runs candidates for the reducer, and keeps the trials of those that showed the finding. */
+/** Runs candidates for the reducer and keeps the trials of those that reproduced the finding. */
 export interface CandidateRunner {
   readonly stillFails: StillFails
   readonly tiers: CandidateCounts
-  /** The trial of a candidate that showed the finding; undefined where its answer came from the journal. */
+  /**
+   * Returns the trial of a candidate that reproduced the finding, or undefined if its result came
+   * from the journal.
+   */
   readonly shown: (candidate: Case) => MismatchTrial | undefined
 }
 
 /**
- * Runs each candidate on the reference first, which is fast. Where the reference now refuses a statement or answers it
- * in another way, the candidate is no smaller case of the same finding, and the subject is not used. Each worker has
- * its own two sides.
+ * Runs each candidate on the reference first, which is fast. If the reference now rejects a
+ * statement or returns a different kind of result, the candidate cannot reproduce the same finding
+ * and never reaches the subject. Each worker has its own pair of targets.
  */
 export function candidateRunner(
   lanes: readonly Sides[],
@@ -92,9 +95,12 @@ export function candidateRunner(
 
 const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run any more' }
 
-/** Plans to which a healthy server may answer otherwise than the reference. A reduction must not make one of them. */
+/**
+ * Plans for which a healthy server may legitimately differ from the reference. Reduction must not
+ * produce one.
+ */
 const MAY_DIFFER: Readonly<Record<string, (plan: Plan, kind: MismatchKind) => boolean>> = {
-  // Any two servers have other databases, schemas and tables.
+  // Any two servers have different databases, schemas and tables.
   'it lists what else the server has': (plan, kind) =>
     gravityOf(kind) === gravityOf('value') &&
     statementsOf(plan).some(({ sql }) => LISTS.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql)),
@@ -107,7 +113,7 @@ const MAY_DIFFER: Readonly<Record<string, (plan: Plan, kind: MismatchKind) => bo
   'no ORDER BY is left': (plan, kind) =>
     kind === 'order' &&
     !statementsOf(plan).some(({ sql, compare }) => compare && /\bORDER\s+BY\b/i.test(sql)),
-  // DuckDB takes it for an INTEGER, and PostgreSQL for a text.
+  // DuckDB types a bare NULL as INTEGER, and PostgreSQL as text.
   'a NULL has no type': (plan, kind) =>
     kind === 'type' &&
     statementsOf(plan).some(({ sql }) => /^SELECT NULL(?: (?:AS )?\w+)?$/i.test(sql)),
@@ -116,7 +122,10 @@ const MAY_DIFFER: Readonly<Record<string, (plan: Plan, kind: MismatchKind) => bo
 const LISTS =
   /\b(?:duckdb_(?:databases|schemas|tables|views|columns)|information_schema|pg_catalog)\b/i
 
-/** Whether one way to send a statement was changed without the others, and no answer of the reference shows that they still mean the same. */
+/**
+ * Whether reduction changed one of several equivalent statements without the others, and the
+ * reference has no results to show that they are still equivalent.
+ */
 function isChangedApart(plan: Plan, original: Plan, { records }: History): boolean {
   const isUnanswered = (step: Step, at: number) =>
     step.kind === 'statement' && step.statement.same && !hasAnswer(records[at])
@@ -146,7 +155,10 @@ function refusal(
   return refusedByReference(plan, reference, signature.verbs)
 }
 
-/** Runs a candidate on the subject until it shows the finding. The reference's history is used again. */
+/**
+ * Runs a candidate on the subject until it reproduces the finding or runs out of attempts. Reuses
+ * the reference's history.
+ */
 async function askSubject(
   plan: Plan,
   { reference, sides }: { readonly reference: History; readonly sides: Sides },
@@ -162,7 +174,7 @@ async function askSubject(
     })
     const followed = await settled({ plan, reference, subject }, sides, { settings, oracles })
     let trial = judged(followed.evidence, sides, oracles)
-    // A candidate may keep a value of the clock that its original rolls back or only counts.
+    // A candidate may expose a clock value that the original case rolled back or only counted.
     const isDoubted = !isAlone && isOfRows(signature.mismatch) && showsAgain(trial, signature)
     if (settings.repeatsReference || isDoubted) {
       const twice = { settings: { ...settings, repeatsReference: true }, oracles }

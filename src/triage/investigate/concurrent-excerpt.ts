@@ -6,8 +6,8 @@ import type { FoundMismatch } from '../identity/signature.js'
 const STEPS_MAX = 60
 
 /**
- * Cuts an excerpt from a run: the last steps up to the one with the mismatch. For a mismatch without a step: the
- * transactions whose keys it names, with the subject's answers.
+ * Extracts the last steps of a concurrent run, up to the mismatch. For a mismatch without a step,
+ * extracts the transactions whose keys it names, with the subject's results.
  */
 export function storyOf(
   { trial, oracle, mismatch }: FoundMismatch,

@@ -8,11 +8,11 @@ import { describeOutcomeOf } from '../../trial/trial-outcome.js'
 import { type FoundMismatch, type MismatchSignature, showsAgain } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
-/** How often a finding showed when its case was run again, and what the other runs showed. */
+/** How often a finding reproduced in reruns, and what the other reruns showed. */
 export interface ReproductionCounts {
   readonly seen: number
   readonly of: number
-  /** What the other runs showed, without repetitions: `both sides agree`. */
+  /** The distinct outcomes of the other reruns: `both sides agree`. */
   readonly instead: readonly string[]
   readonly last: Pick<FoundMismatch, 'trial' | 'mismatch'> | undefined
 }
@@ -23,14 +23,14 @@ export interface ConfirmOptions {
   readonly settings: TrialSettings
   readonly oracles: readonly Oracle[]
   readonly times: number
-  /** Called before every run except the first three. The runs end when it returns true. */
+  /** Called before every run except the first three. Return true to stop. */
   readonly shouldStop?: () => boolean
 }
 
-/** The least number of runs, even where no time is left: fewer would prove nothing. */
+/** The minimum number of runs, even if time is up. Fewer would be inconclusive. */
 const RUNS_MIN = 3
 
-/** Runs a case again and counts how often it shows the finding with this signature. */
+/** Reruns a case and counts how often it reproduces the finding with this signature. */
 export async function countRuns(
   plan: Plan,
   signature: MismatchSignature,
@@ -40,11 +40,11 @@ export async function countRuns(
   const instead = new Set<string>()
   let [seen, of, hung] = [0, 0, 0]
   let last: ReproductionCounts['last']
-  // Each further run of a statement that is never answered costs its whole time limit.
+  // Stop after the first reproduced hang, because each one costs a full timeout.
   const isEnough = () => signature.mismatch === 'hang' && seen > 0
   for (; of < times && !isEnough() && (of < RUNS_MIN || !shouldStop()); of += 1) {
     const run = () => tryPlan(plan, sides, oracles, settings)
-    // Where the time ends or the target is lost, the runs before that still count.
+    // If time runs out or the target is lost, the earlier runs still count.
     const trial = of === 0 ? await run() : await unlessCutShort(run)
     if (!trial) break
     const mismatch = showsAgain(trial, signature)
@@ -54,7 +54,7 @@ export async function countRuns(
     } else instead.add(describeOutcomeOf(trial))
     if (!mismatch && hasOtherHang(trial, signature)) hung += 1
   }
-  // A server that hangs at times does not make its other faults flaky.
+  // Discount runs that hung: an occasional hang does not make the server's other bugs flaky.
   return { seen, of: seen > 0 ? of - hung : of, instead: [...instead], last }
 }
 
@@ -72,40 +72,41 @@ export function together(one: ReproductionCounts, other: ReproductionCounts): Re
   }
 }
 
-/** The number of runs that measure how often a flaky finding shows. */
+/** The number of runs used to measure a flaky finding's reproduction rate. */
 export const FLAKY_RUNS = 20
 
 /**
- * A finding that shows in a smaller share of its runs is reduced only by whole steps. To reduce inside of statements,
- * each candidate would need too many runs.
+ * Below this reproduction rate, only whole steps are removed. Reducing within statements would need
+ * too many runs per candidate.
  */
 const SELDOM = 0.05
 
-/** The accepted probability that a candidate is rejected although it can show the finding. */
+/** The accepted probability of rejecting a candidate that can reproduce the finding. */
 const MISSED = 0.05
 
 /**
- * A smaller case must show the finding at least half as often as its original, and in at least 20 % of its runs, unless
- * the original shows it less often than that.
+ * A smaller case must reproduce at least half as often as its original, and in at least 20% of its
+ * runs unless the original's rate is lower.
  */
 const KEPT_SHARE = 0.5
 const OFTEN_ENOUGH = 0.2
 
 /**
- * The number of runs before a candidate is rejected. Of all candidates that show the finding as often as this series,
- * 95 % are accepted.
+ * Returns how many runs a candidate gets before it is rejected, so that 95% of the candidates with
+ * this reproduction rate are accepted.
  */
 export function attemptsFor({ seen, of }: Odds): number {
   if (seen === 0 || seen >= of) return 1
   return Math.ceil(Math.log(MISSED) / Math.log(1 - seen / of))
 }
 
-/** The rarest wrong answer that a replay is meant to show again. */
+/** The lowest reproduction rate that a replay should still catch. */
 const RAREST = { seen: 1, of: 50 }
 
 /**
- * How many runs must agree before a flaky case counts as mended. The measured rate is too high, because measuring starts with a
- * run that differed. A few runs are enough for concurrent clients, because each run sends many statements.
+ * Returns how many runs must pass before a flaky case counts as fixed. The measured rate is biased
+ * upward, because measuring starts with a failing run. Concurrent clients need only a few runs,
+ * because each run sends many statements.
  */
 export function repeatFor({ seen, of }: Odds, plan: Plan): number {
   return attemptsFor(seen < of && !plan.clients ? RAREST : { seen, of: of + 1 })
@@ -115,15 +116,15 @@ export function isSeldom({ seen, of }: Odds): boolean {
   return seen < SELDOM * of
 }
 
-/** Whether a smaller case still shows the finding often enough to continue with it. */
+/** Whether a smaller case still reproduces often enough to continue reducing from it. */
 export function isOftenEnough(smaller: Odds, before: Odds): boolean {
   const [now, then] = [smaller, before].map(({ seen, of }) => (of === 0 ? 1 : seen / of))
   return (now ?? 0) >= Math.min(then ?? 0, Math.max(OFTEN_ENOUGH, KEPT_SHARE * (then ?? 0)))
 }
 
 /**
- * The timeout of a statement during a reduction, in milliseconds. Without one of its conditions a statement may run
- * forever, and that should not take as long as the user's own timeout.
+ * Returns the statement timeout for reduction, in milliseconds. Removing a condition can make a
+ * statement run forever, and that should not cost the user's full timeout.
  */
 export function candidateTimeoutMs(
   timeoutMs: number,
@@ -131,7 +132,7 @@ export function candidateTimeoutMs(
 ): number {
   const { reference, subject } = last?.trial.evidence ?? {}
   const records = [...(reference?.records ?? []), ...(subject?.records ?? [])]
-  // Statements that were never answered do not show how long an answer takes.
+  // Unanswered statements say nothing about response times.
   const answered = records.filter(({ outcomes }) =>
     outcomes.every(({ kind }) => kind !== 'unknown'),
   )

@@ -5,13 +5,13 @@ import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation } from './investigate.js'
 import { wayOf } from './repro-templates.js'
 
-/** How often each plan with such a query is tried before the original finding is used. */
+/** How often each plan with an embedded query is tried before falling back to the original mismatch. */
 const TRIES_MAX = 3
 
 /**
- * Turns a mismatch that an oracle found by a check into one that a statement of the plan shows. Then whoever runs the
- * case can see it, and the case can be reduced like any other. Returns the original finding where the oracle offers no
- * such statement, or where that shows something else.
+ * Moves the check query with which an oracle found a mismatch into the plan. Anyone who runs the
+ * case can then see the mismatch, and the case can be reduced like any other. Returns the original
+ * mismatch if the oracle offers no such query, or if the query shows something else.
  */
 export async function embedOracleQuery(
   found: FoundMismatch,
@@ -33,8 +33,8 @@ export async function embedOracleQuery(
 }
 
 /**
- * Returns a function that tells whether a smaller plan still has the oracle's queries, word for word; undefined where
- * the plan has none.
+ * Returns a predicate that checks whether a smaller plan still contains the oracle's queries
+ * verbatim, or undefined if the plan has none.
  */
 export function stillAsks(plan: Plan): ((smaller: Plan) => boolean) | undefined {
   const asked = questionsOf(plan)

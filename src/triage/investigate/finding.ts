@@ -11,16 +11,22 @@ import type { FoundMismatch } from '../identity/signature.js'
 import type { CandidateCounts } from './candidates.js'
 import { type ReproductionCounts, repeatFor } from './confirm.js'
 
-/** A mismatch that was looked into. The counts are those of the case before its reduction where all runs showed it, and else of the smallest. */
+/**
+ * A triaged mismatch. The reproduction counts are those of the original case if every run
+ * reproduced it, and otherwise those of the reduced case.
+ */
 export interface Finding extends Omit<ReproductionCounts, 'last'> {
   readonly kind: 'finding'
   readonly id: string
-  /** The oracle that reports the reduced case. It may be another one than for the original case. */
+  /** The oracle that reports the reduced case. It may differ from the one that reported the original. */
   readonly oracle: string
   /** The facts from which the id is computed, in three lines. */
   readonly signature: readonly string[]
   readonly status: 'confirmed' | 'flaky' | 'unconfirmed'
-  /** Set where the case could not be run again: what was seen, and what has happened since. It is still a finding. */
+  /**
+   * Set if the case could not be rerun: describes what was observed and what happened since. This
+   * still counts as a finding.
+   */
   readonly observed?: string
   readonly reduction?: Reduction
   readonly tiers?: CandidateCounts
@@ -29,13 +35,13 @@ export interface Finding extends Omit<ReproductionCounts, 'last'> {
   readonly original: Case
   readonly mismatch: Mismatch
   readonly trial: Trial
-  /** The cause, decided by votes; undefined where the finding was not seen again, or no vote was taken. */
+  /** The component at fault. Undefined if the finding did not reproduce or no attribution run took place. */
   readonly attribution?: Attribution
-  /** Set where the mismatch only shows what a step of the smallest case has left in a table. */
+  /** Set if the mismatch only exposes wrong rows that a step of the reduced case left in a table. */
   readonly write?: WrongRows
 }
 
-/** The first step after which a table has wrong rows, and how the rows differ then. */
+/** The first step after which a table has wrong rows, and how they differ. */
 export interface WrongRows extends Pick<Mismatch, 'summary' | 'reference' | 'subject'> {
   readonly stepIndex: number
   readonly table: string
@@ -44,15 +50,15 @@ export interface WrongRows extends Pick<Mismatch, 'summary' | 'reference' | 'sub
 interface Circumstances {
   readonly sides: Sides
   readonly from: CaseId | undefined
-  /** The plan that shows it, where the trial has only an excerpt. */
+  /** The full plan, if the trial holds only an excerpt. */
   readonly plan?: Plan
-  /** Without them, the case was not run again. */
+  /** Absent if the case was not rerun. */
   readonly runs?: Omit<ReproductionCounts, 'last'>
   readonly observed?: string
   readonly reduction?: Reduction
 }
 
-/** Gives a mismatch its id and its case. */
+/** Builds a finding from a mismatch, with its id and its case. */
 export function findingOf(
   { trial, oracle, mismatch }: FoundMismatch,
   { sides, from, plan = trial.evidence.plan, runs, observed, reduction }: Circumstances,
@@ -61,7 +67,7 @@ export function findingOf(
   const facts = findingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
   const id = fingerprint(facts)
   const { seen = 0, of = 0, instead = [] } = runs ?? {}
-  // A case that stayed large may have met a flaky fault in each of its few runs.
+  // A case that is still large may hit a flaky bug in each of its few runs, and so only seem deterministic.
   const mayMiss = seen > 0 && (seen < of || plan.clients || reduction?.minimal === false)
   const repeat = mayMiss && { repeat: repeatFor({ seen, of }, plan) }
   const header = { finding: id, oracle: oracle.name, kind: mismatch.mismatch, from, ...repeat }
@@ -75,7 +81,7 @@ export function findingOf(
   }
 }
 
-/** The key of the smallest case. */
+/** Returns the difference key of a finding's reduced case. */
 export function keyOfFinding(
   { oracle, mismatch, trial }: Finding,
   { profile }: Sides,

@@ -12,8 +12,8 @@ import type { Investigation, InvestigationResult } from './investigate.js'
 const NOT_REPEATED = 'no repetition finished'
 
 /**
- * Concludes a mismatch that shows only while clients run concurrently. The whole run is repeated to confirm it.
- * The case is not reduced; an excerpt of its serial order shows what happened.
+ * Triages a mismatch that appears only with concurrent clients. The whole run is repeated to
+ * confirm it. The case is not reduced, but an excerpt of its serial order shows what happened.
  */
 export async function concludeRun(
   found: FoundMismatch,
@@ -32,15 +32,17 @@ export async function concludeRun(
   }
   const story = storyOf(found, concurrent)
   if (runs.of === 1) return findingOf(story, { sides, from, plan, observed: NOT_REPEATED })
-  // An outage that does not recur may have been a restart by an operator. An internal error is always the server's fault.
+  // An outage that does not recur may have been an operator's restart. An internal error is always
+  // a server bug.
   const isOpen = isOutage(mismatch) && mismatch.code !== 'outage-invalidated'
   const counted = isOpen && runs.seen === 1 ? { ...runs, seen: 0, of: runs.of - 1 } : runs
   return findingOf(story, { sides, from, plan, runs: counted })
 }
 
 /**
- * The original run counts, too: an acknowledged commit that is lost is a proof by itself, and no two runs are the same. A run with
- * faults takes half a minute, so once it has shown again, the further runs get the time of a reduction.
+ * Repeats a concurrent run. The original run counts too, because a lost acknowledged commit is
+ * proof by itself and no two runs are alike. A run with injected faults takes half a minute, so
+ * after one reproduction the remaining runs are limited to the reduction budget.
  */
 async function repeated(
   plan: Plan,
@@ -63,7 +65,10 @@ async function repeated(
   return runs
 }
 
-/** The plan of the run. Where the mismatch was found by a check, the plan also sends that check, after its clients. */
+/**
+ * Returns the run's plan. If a check query found the mismatch, the plan also sends that query after
+ * its clients finish.
+ */
 function askedAfter({ oracle, trial }: FoundMismatch, { plan }: Concurrent): Plan {
   const { evidence } = trial
   const serialEnd = evidence.plan.steps.length
@@ -72,6 +77,6 @@ function askedAfter({ oracle, trial }: FoundMismatch, { plan }: Concurrent): Pla
     return { check: isEnd ? { ...check, after: plan.steps.length } : check, outcome }
   })
   const asRun = { ...evidence, plan, subject: { ...evidence.subject, checks } }
-  // The plans are not tried here, so the last one is used, which has the most general query.
+  // The candidate plans are not tried here, so use the last one, which has the most general query.
   return oracle.askInPlan?.(asRun).at(-1) ?? plan
 }

@@ -28,46 +28,54 @@ import {
 } from './shrink.js'
 import { upToMismatch } from './up-to-mismatch.js'
 
-/** How often a confirmation is started at most. It is repeated where a process died in the middle of it. */
+/** The maximum number of confirmation series. A series restarts if a process dies during it. */
 const CONFIRM_SERIES_MAX = 3
 
-/** Fewer hangs of `SELECT 1` may be chance. */
+/** Consecutive hangs of `SELECT 1` needed to rule out chance. */
 const HANGS_IN_A_ROW = 4
 
 export interface Investigation {
   readonly settings: TrialSettings
   readonly oracles: readonly Oracle[]
   readonly confirm: number
-  /** Milliseconds for the reduction of a finding. With 0 findings are neither reduced nor attributed. */
+  /** The time budget for reducing one finding. 0 disables both reduction and attribution. */
   readonly reduceBudgetMs: number
   readonly nowMs: () => number
   readonly signal: AbortSignal
-  /** References with other settings. They are started when the first mismatch needs them. */
+  /** References with different settings, started when the first mismatch needs them. */
   readonly perturbed: () => Promise<readonly ReferenceVariant[]>
-  /** What a finding does not count for if it shows there, too: the reference, and another endpoint as the subject. */
+  /**
+   * The reference paired with the baseline endpoint. A finding that also reproduces there does not
+   * fail the run.
+   */
   readonly baseline?: Sides
-  /** Returns how often a process of a target has died or come back so far. Without it, no such event is assumed. */
+  /** Returns how many times a target process has died or restarted so far. Defaults to none. */
   readonly disturbances?: () => number
-  /** DuckDB's grammar, to reduce inside of statements. Without it, only brackets and commas are used for that. */
+  /**
+   * DuckDB's grammar, for reducing within statements. Without it, the reducer uses only brackets
+   * and commas.
+   */
   readonly grammar?: () => Promise<Grammar | undefined>
-  /** Options for the reduction, where it may use several workers or other limits than in a campaign. */
+  /** Reduction options for callers that need several workers or different limits than a campaign. */
   readonly shrinking?: ShrinkOptions
-  /** Called with the current phase in a few words, such as `run again to confirm it`, for people who watch. */
+  /** Reports progress with a short description of the current phase. */
   readonly tell?: (phase: string) => void
-  /** How many further runs a mismatch that was not seen again gets before it is given up. */
+  /** How many extra runs to try before giving up on a mismatch that did not reproduce. */
   readonly patientRuns?: number
-  /** Whether the run knows the cause of a difference. */
+  /** Whether the run already knows the cause of a difference. */
   readonly isExplained?: (difference: CaseDifference) => boolean
 }
 
 /**
- * The result of an investigation. `doubtful`: the reference does not agree with itself, so the mismatch proves nothing.
+ * `doubtful` means that the mismatch is inconclusive, for example because the reference disagrees
+ * with itself.
  */
 export type InvestigationResult = Finding | { readonly kind: 'doubtful'; readonly because: string }
 
 /**
- * Investigates a mismatch in this order: check that the reference agrees with itself, confirm the mismatch, reduce the
- * case, attribute it by votes, and compute the id. What only concurrent clients show is run again as a whole.
+ * Investigates a mismatch: checks that the reference agrees with itself, confirms the mismatch,
+ * reduces the case, finds the component at fault, and computes the id. A mismatch that needs
+ * concurrent clients is only rerun as a whole.
  */
 export async function investigate(
   asFound: FoundMismatch,
@@ -83,7 +91,7 @@ export async function investigate(
   const perturbed = await quick.perturbed()
   const isAskedLast = asFound.oracle.checksFollowPlan === true
   const whole = isAskedLast ? asFound : await embedOracleQuery(asFound, sides, quick)
-  // A journal has the answers to candidates of the whole case.
+  // Do not truncate the case if there is a journal, whose entries refer to candidates of the whole case.
   const needed = asked.shrinking?.journal ? whole : upToMismatch(whole, sides)
   const { found, doubt } = await steadyMismatch(needed, sides, {
     settings: quick.settings,
@@ -92,8 +100,8 @@ export async function investigate(
   })
   if (!found) return { kind: 'doubtful', because: doubt }
   const all = repeating(quick, found.trial)
-  // The oracles before this one must still agree, otherwise the reduction has found another mismatch. Those after it
-  // are not used.
+  // Earlier oracles must still agree, or else reduction has drifted to a different mismatch. Later
+  // oracles are not used.
   const oracles = all.oracles.slice(0, all.oracles.indexOf(found.oracle) + 1)
   const investigation: Investigation = { ...all, oracles, perturbed: async () => perturbed }
   const signature = signatureOf(found, sides.profile)
@@ -123,13 +131,13 @@ async function askedAtEnd(
   return { ...small, shown: asked, reduction: { ...reduction, case: { ...reduction.case, plan } } }
 }
 
-/** The further runs must leave out what the reference does not repeat, as the trial did. */
+/** Makes reruns exclude nondeterministic reference results if the trial did. */
 export function repeating(all: Investigation, { evidence }: Trial): Investigation {
   if (!hasUnrepeated(evidence)) return all
   return { ...all, settings: { ...all.settings, repeatsReference: true } }
 }
 
-/** Repeating a statement that is never answered with the user's own timeout would take most of a run. */
+/** Shortens the timeout, because repeating a hang with the user's own timeout would take up most of a run. */
 export function withShortTimeout(
   found: Pick<FoundMismatch, 'trial' | 'mismatch'>,
   all: Investigation,
@@ -137,7 +145,7 @@ export function withShortTimeout(
   const isHang = found.mismatch.mismatch === 'hang'
   if (!isHang && found.trial.evidence.concurrent) return all
   const { settings } = all
-  // A server that hangs at times does so in the runs for any other mismatch, too.
+  // A server that hangs occasionally also does so in reruns of other mismatches.
   const leastMs = isHang ? 0 : Math.min(settings.timeoutMs, LONG_SILENCE_MS)
   const timeoutMs = Math.max(leastMs, candidateTimeoutMs(settings.timeoutMs, { last: found }))
   return {
@@ -147,8 +155,8 @@ export function withShortTimeout(
 }
 
 /**
- * Looks for a finding in very simple cases first, unless it is in an oracle's query. A mismatch may only seem flaky, because another
- * fault ends its case before it.
+ * Tries to reproduce a finding in trivial cases first, unless it is in an oracle's query. This also
+ * covers a mismatch that only seems flaky because another bug sometimes ends its case early.
  */
 async function inSimplest(
   found: FoundMismatch,
@@ -164,16 +172,16 @@ async function inSimplest(
   } = await tryTemplates(found, sides.profile, {
     isFlaky: !isSure,
     run: (plan) => tryPlan(plan, sides, all.oracles, all.settings),
-    // Half of the time is kept for the reduction, so that an interrupted one makes progress when it is continued.
+    // Keep half of the budget for reduction, so that an interrupted reduction makes progress when it resumes.
     shouldStop: () => all.signal.aborted || all.nowMs() > deadlineMs - all.reduceBudgetMs / 2,
   })
   if (!shown) return undefined
-  // Another oracle may have reported the simplest case.
+  // A different oracle may have reported the trivial case.
   const { oracle, mismatch, trial } = shown
   const { plan } = trial.evidence
   const oracles = all.oracles.slice(0, all.oracles.indexOf(oracle) + 1)
   const signature = signatureOf(shown, sides.profile)
-  // Nothing is smaller than one plain query, and each time that it is not answered costs a time limit.
+  // A single plain query cannot get smaller, and each unanswered run costs a timeout.
   if (isUnanswered(mismatch) && plan.steps.length === 1) {
     const counts = { executions, recalled: 0, runs: executions }
     const reduction = { ...counts, case: { ...original, plan }, minimal: true, mattered: [] }
@@ -244,7 +252,8 @@ async function conclude(
   const counted = withFirstRun(shrunk?.runs ?? first, found.mismatch, sides, investigation)
   const shown = { ...found, ...shrunk?.shown, oracle: found.oracle }
   const { reduction, tiers } = shrunk ?? {}
-  // Nobody knows which of the original's features the smaller case still has, but a safety rule needs this one.
+  // It is unknown which of the original's features the reduced case still has, but a safety rule
+  // needs this one.
   const features = original.plan.features.filter((one) => one === SCRATCH_DATABASE)
   const plan = reduction ? { ...reduction.case.plan, features } : found.trial.evidence.plan
   const runs = { ...counted, instead: first.instead }
@@ -263,8 +272,9 @@ async function conclude(
 }
 
 /**
- * A wrong answer that does not come again is a fault that comes and goes: the reference gives the right one every time. So its
- * first run counts. A lost connection proves less, because somebody may have ended the server.
+ * Counts the original run of a mismatch that did not reproduce. The reference returns the right
+ * result every time, so one wrong result is a flaky bug. A lost connection is weaker evidence,
+ * because someone may have stopped the server.
  */
 function withFirstRun(
   counted: ReproductionCounts,
@@ -274,7 +284,7 @@ function withFirstRun(
 ): ReproductionCounts {
   const isLoss = mismatch === 'crash' || mismatch === 'hang'
   const isDisturbed = disturbances() > 0 || isAbsent(reference.facts)
-  // A sanitizer may report a fault only once for each process.
+  // A sanitizer may report a bug only once per process.
   const isSure = mismatch === 'server-report'
   if (!isUnconfirmed(counted) || (!isSure && (isLoss || isDisturbed))) return counted
   return { ...counted, seen: 1, of: counted.of + 1 }
@@ -285,8 +295,8 @@ function isUnconfirmed({ seen, of }: ReproductionCounts): boolean {
 }
 
 /**
- * Confirms a mismatch. Where it showed in only some of the runs while a process died or came back, the runs prove
- * nothing, and the series starts again.
+ * Confirms a mismatch. If only some runs reproduce it and a process died or restarted meanwhile,
+ * the series is inconclusive and starts again.
  */
 async function confirmUndisturbed(
   plan: Plan,

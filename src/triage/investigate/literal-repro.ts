@@ -14,19 +14,19 @@ import { evidenceOf } from '../identity/seen-in.js'
 import { culprit } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
 
-/** The most values for which queries are made. */
+/** The maximum number of values to build queries for. */
 const VALUES_MAX = 8
 
-/** Where a query is not answered, any of its values may be the reason. Those that are none are answered at once. */
+/** Any value may have caused a hang or crash, so more are tried. The harmless ones return quickly. */
 const UNANSWERED_VALUES_MAX = 150
 
 const SCALAR_LITERAL = /'[\w .:+-]*'::[A-Z_]+(?: WITH TIME ZONE)?(?=[,)]|$)/g
 
 /**
- * Queries that only select a value that was wrong, the simplest first. Values inside of a nested value come before the
- * whole value, and simpler types that can hold a value come before its own type. A fault in how values are sent needs
- * no table, and shows in the same way in the simplest type that has it. Empty where the mismatch does not depend on a
- * value.
+ * Builds queries that select just one wrong value, simplest first. Elements come before the nested
+ * value that contains them, and simpler types before the value's own type. An encoding bug needs no
+ * table and reproduces in the simplest affected type. Returns an empty list if the mismatch does
+ * not depend on a value.
  */
 export function literalQueries(
   evidence: Evidence,
@@ -34,7 +34,7 @@ export function literalQueries(
   types: Profile['types'],
 ): readonly string[] {
   const values = valuesOf(evidenceOf(mismatch, evidence), mismatch, types)
-  // The reference may have an answer that cannot be read. Then the statement's text says what is in it.
+  // If the reference's result is unreadable, take the values from the statement's text.
   const written = () => culprit(mismatch, evidence.plan).match(SCALAR_LITERAL) ?? []
   const found = isUnanswered(mismatch)
     ? [...new Set(values.length > 0 ? values.map(literal) : written())].slice(
@@ -45,7 +45,10 @@ export function literalQueries(
   return [...new Set(found)].map((text) => `SELECT ${text}`)
 }
 
-/** A query for an ordinary value of the wrong value's type; undefined if the wrong value is ordinary already. */
+/**
+ * Builds a query for an ordinary value of the wrong value's type. Returns undefined if the wrong
+ * value is already ordinary.
+ */
 export function ordinaryQuery(
   evidence: Evidence,
   mismatch: Mismatch,
@@ -93,10 +96,10 @@ function wrongValues(
   theirs: Outcome | undefined,
   types: Profile['types'],
 ): readonly Value[] {
-  // The mismatch is that of the first cell. Other cells of its row may have faults of their own.
+  // The mismatch refers to the first differing cell. Other cells in its row may have unrelated bugs.
   const [first] = differingCells(ours, theirs, types)
   if (first?.column.type.kind !== 'duckdb') return []
-  // The subject's value may not be readable, so it is searched as a text. What is not in it comes first.
+  // The subject's value may be unreadable, so search it as text. Elements missing from it are tried first.
   const isThere = ({ cell }: Value) => Number(first.subject?.includes(cell ?? 'NULL') ?? false)
   const whole = { cell: first.reference, type: first.column.type.name }
   const parts = partsOf(whole).toSorted((one, other) => isThere(one) - isThere(other))
@@ -108,7 +111,7 @@ function columnTypes(outcome: Outcome): readonly string[] {
   return [...new Set(columns.flatMap(({ type }) => (type.kind === 'duckdb' ? [type.name] : [])))]
 }
 
-/** Values without unusual characters. A protocol violation is more likely caused by a value that has some. */
+/** Matches values without unusual characters, which are less likely to cause a protocol violation. */
 const USUAL = /^[\w .:,+"-]*$/
 
 function strangeValues(outcome: Outcome): readonly Value[] {
@@ -128,7 +131,7 @@ function valuesIn(outcome: Outcome): readonly Value[] {
   )
 }
 
-/** The values inside of a nested one, each once, the innermost first; or the value itself, where it has none. */
+/** Returns the distinct elements of a nested value, innermost first, or the value itself if it has none. */
 function partsOf({ cell, type }: Value): readonly Value[] {
   const parts = new Map<string, Value>()
   foldCanonical(cell, parseDuckType(type), {
@@ -143,7 +146,7 @@ function partsOf({ cell, type }: Value): readonly Value[] {
 
 function literals({ cell, type }: Value): readonly string[] {
   const parsed = parseDuckType(type)
-  // A VARIANT or a UNION is sent as its text.
+  // A VARIANT or UNION is sent as text.
   const text = isTextual(parsed) ? [{ cell: duckdbTextOf(cell, parsed), type: 'VARCHAR' }] : []
   return [...text, ...simplerTypes(text[0]?.cell ?? cell, type), { cell, type }].map(literal)
 }

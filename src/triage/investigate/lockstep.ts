@@ -16,13 +16,19 @@ import { isMissedConflict } from '../symptoms.js'
 import { isUnanswered } from '../unanswered.js'
 import { cutAfter } from './up-to-mismatch.js'
 
-/** About the most statements that are replayed. Thousands take minutes, and such a case cannot be reduced in time. */
+/**
+ * The approximate limit on replayed statements. Thousands would take minutes and could not be
+ * reduced in time.
+ */
 const STATEMENTS_MAX = 500
 
-/** A replay without concurrency, and the difference in it that may explain what the clients have shown. */
+/** A serial replay, and the difference in it that may explain the concurrent clients' mismatch. */
 export type Replay = Pick<WaitingDifference, 'trial' | 'difference'>
 
-/** Replays one client after the other. What shows then is the fault of a statement, which a client meets without the others. */
+/**
+ * Replays the clients one after another. A mismatch that still appears is a bug in a statement and
+ * does not need concurrency.
+ */
 export async function oneAfterAnother(
   {
     trial: { evidence },
@@ -39,7 +45,8 @@ export async function oneAfterAnother(
     ? plan.steps.slice(0, Math.min(STATEMENTS_MAX, (stepIndex ?? Infinity) + 1))
     : [...plan.steps, ...events.flatMap(stepOf)]
   const { trial, all } = await replayed({ ...plan, steps }, place)
-  // A wrong tag is in every replay, and is not why a commit was lost. Binary in place of text is why a value is misread.
+  // Ignore reporting differences: a wrong tag appears in every replay and does not explain a lost
+  // commit. Binary sent instead of text does explain a misread value.
   const shown = all.filter((one) => {
     const { key } = one
     if (isOutage({ code, summary }))
@@ -54,14 +61,15 @@ export async function oneAfterAnother(
   const difference = shown.find(({ known }) => !known) ?? shown[0]
   if (!difference) return undefined
   const isAlike = isInOrder || [kind, ...shown.map(({ key }) => key.kind)].every(isOfRows)
-  // Where the clients would have sent something else, the reference seems to be wrong, too.
+  // If the clients would have sent different statements in this order, the reference looks wrong too.
   const { reference, subject } = trial.evidence
   return isAlike || (isWrong(subject) && !isWrong(reference)) ? { trial, difference } : undefined
 }
 
 /**
- * Replays the statements of all clients in the order of their answers, so that their transactions overlap again. DuckDB lets no
- * writer wait, so it has one right answer for each of them. Gives the first wrong rows, or the first conflict that is not refused.
+ * Replays all clients' statements in response order, so that their transactions overlap again.
+ * Writers never wait in DuckDB, so each statement has exactly one correct result. Returns the first
+ * wrong rows or the first missed conflict.
  */
 export async function interleaved(
   found: FoundMismatch,
@@ -70,11 +78,12 @@ export async function interleaved(
   const { concurrent, faults } = found.trial.evidence
   const { reference, subject } = place.sides
   const canReplay = !isAbsent(reference.facts) && !reference.writersWait && !subject.writersWait
-  // A replay kills no node, so it cannot explain what was lost at a kill.
+  // A replay kills no node, so it cannot explain a loss caused by an injected fault.
   if (!concurrent || !canReplay || faults) return undefined
   const { clients, ...plan } = concurrent.plan
   const sent = byClient(concurrent).filter((event) => event.kind === 'statement')
-  // A BEGIN moves to the next statement of its client, because a server may take the snapshot at either.
+  // Move each BEGIN to just before its client's next statement, because a server may take the
+  // snapshot at either.
   const turns = sent.map((event, at) => {
     const next = statementKind(event.statement.sql) === 'BEGIN' ? sent[at + 1] : undefined
     return { event, atNs: (next?.session === event.session ? next : event).completedNs }
@@ -84,7 +93,7 @@ export async function interleaved(
     ...plan.steps.slice(0, clients?.[0]?.at),
     ...turns.flatMap((one) => stepOf(one.event)),
   ]
-  // On a server with a pool of connections, this order may block for ever. That is no finding.
+  // On a server with a connection pool, this order may block forever. That is not a finding.
   const { oracles, settings: usual } = place.investigation
   const timeoutMs = Math.min(usual.timeoutMs, LONG_SILENCE_MS)
   const investigation = { oracles, settings: { ...usual, timeoutMs, onLost: undefined } }
@@ -95,7 +104,7 @@ export async function interleaved(
       !known && (isOfRows(key.kind) ? !isOfReporting(key) : isMissedConflict(key)),
   )
   if (!difference) return undefined
-  // The sides have other transactions from there on, so later differences prove nothing.
+  // The two sides' transactions diverge at this step, so later differences are inconclusive.
   const evidence = cutAfter(trial.evidence, difference.mismatch.stepIndex)
   return { trial: judged(evidence, place.sides, oracles), difference }
 }
@@ -106,7 +115,10 @@ async function replayed(plan: Plan, { sides, known, investigation }: LookPlace) 
   return { trial, all: differencesIn(trial, sides.profile, known).all }
 }
 
-/** The first events of each client together. Who ended last comes last, because it reads what the others have written. */
+/**
+ * Returns each client's first events, grouped by client. The client that finished last comes last,
+ * because it reads the others' writes.
+ */
 function byClient({ clients }: Concurrent): readonly ClientEvent[] {
   const bySession = new Map<string, ClientEvent[]>()
   for (const event of clients.flat()) {
@@ -117,7 +129,7 @@ function byClient({ clients }: Concurrent): readonly ClientEvent[] {
   }
   const share = STATEMENTS_MAX / bySession.size
   return [...bySession.values()].flatMap((events) => {
-    // A transaction that stayed open would be in the way of the next client.
+    // Cut only between transactions, because an open one would interfere with the next client.
     const last = events.findIndex(
       (event, at) => at >= share && event.kind === 'statement' && (event.status ?? 'I') === 'I',
     )

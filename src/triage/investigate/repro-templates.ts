@@ -24,8 +24,8 @@ import { FLAKY_RUNS } from './confirm.js'
 import { literalQueries, ordinaryQuery } from './literal-repro.js'
 
 /**
- * Queries that nearly every endpoint can answer, the simplest first: one row, a NULL, text beyond ASCII, characters
- * that some formats escape, three rows, two equal rows, an ORDER BY.
+ * Queries that nearly every endpoint supports, simplest first: one row, a NULL, non-ASCII text,
+ * characters that some formats escape, three rows, two equal rows, and an ORDER BY.
  */
 const PLAIN_QUERIES = [
   'SELECT 1',
@@ -47,14 +47,14 @@ export interface TemplateSearch {
 export interface TemplateSearchResult {
   readonly shown: FoundMismatch | undefined
   readonly executions: number
-  /** How often the plan that shows it was run. */
+  /** How many times the reproducing plan was run. */
   readonly tries?: number
 }
 
 /**
- * Looks for a finding in very simple cases: a query that only selects a wrong value, or a plain query in place of the
- * statement with the mismatch. Because the statement changes, the mismatch must show in the same way
- * (difference-pattern.ts): the same kind, and a value that is wrong in the same manner.
+ * Tries to reproduce a finding in trivial cases: a query that only selects a wrong value, or a
+ * plain query in place of the mismatching statement. Because the statement changes, the mismatch
+ * must keep its kind and its symptom (see difference-pattern.ts).
  */
 export async function tryTemplates(
   found: FoundMismatch,
@@ -64,9 +64,10 @@ export async function tryTemplates(
   const wanted = wayOf(found, profile)
   let executions = 0
   for (const plans of simplestPlans(found, profile.types, isFlaky)) {
-    // The whole value in its own delivery comes last and nearly always shows it. Without it, a slow server leaves a wide row.
+    // The last plan selects the whole value in the original protocol mode and nearly always
+    // reproduces. Run it even when time is up, or a slow server would leave us with a wide row.
     const surest = found.mismatch.mismatch === 'value' && plans.at(-1)
-    // Each answer that does not come costs a time limit or a restart, so a short plan is not sent twice.
+    // Each missing response costs a timeout or a restart, so do not send a short plan twice.
     const isDear = isUnanswered(found.mismatch) && plans[0]?.steps.length === 1
     const isJoined = plans.length > 2 && !isDear && !shouldStop()
     executions += Number(isJoined)
@@ -114,7 +115,10 @@ async function tryOrdinaryValue(
   return { shown: all.find((one) => idOf(one) === idOf(found)), executions: 1 }
 }
 
-/** How many plans come before the first that is answered wrongly. One run shows that, and most of a run is its new connection. */
+/**
+ * Counts the plans before the first one with a wrong result. They run as one plan, because opening
+ * a connection dominates the cost of a run.
+ */
 async function countRight(plans: readonly Plan[], run: TemplateSearch['run']): Promise<number> {
   const all = joined(plans)
   const { verdicts } = await run(all)
@@ -125,19 +129,19 @@ async function countRight(plans: readonly Plan[], run: TemplateSearch['run']): P
   return Math.min(plans.length, ...wrong.filter((at) => at >= 0))
 }
 
-/** One plan with the last queries of all these, which differ in nothing else. */
+/** Merges plans that differ only in their last query into one plan with all of those queries. */
 function joined(plans: readonly Plan[]): Plan {
   const [first = NO_NAMES] = plans
   const last = plans.flatMap(({ steps }) => steps.slice(-1))
   return { ...first, steps: [...first.steps.slice(0, -1), ...last] }
 }
 
-/** The queries that only select a wrong value or a part of it, as one plan. */
+/** Returns one plan with all the queries that select just a wrong value or one of its elements. */
 export function literalsOf(found: FoundMismatch, { types }: Profile): Plan {
   return joined(simplestPlans(found, types, false)[0] ?? [])
 }
 
-/** What must be equal for two different statements to show the same mismatch. */
+/** Returns a key that is equal if two different statements show the same mismatch. */
 export function wayOf(
   { trial: { evidence }, mismatch }: FoundMismatch,
   { types }: Profile,
@@ -159,7 +163,10 @@ function generalize(how: string, { mismatch }: Mismatch): string {
 
 const NO_NAMES: Plan = { sessions: [], steps: [], features: [] }
 
-/** Error messages with the names in them, because another query may fail in the same way for another reason. */
+/**
+ * Returns the error messages with their identifiers intact, because a different query may fail
+ * similarly for a different reason.
+ */
 function errorsAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch) {
   const outcomes = [reference, subject].flatMap(({ records }) => records[stepIndex]?.outcomes ?? [])
   return outcomes.flatMap((outcome) =>
@@ -170,8 +177,9 @@ function errorsAt({ reference, subject }: Evidence, { stepIndex = -1 }: Mismatch
 }
 
 /**
- * The simple plans in the order in which they are tried: queries for single values as simple queries, the same with the
- * original delivery, and plain queries alone. A second list has the plain queries in place of the statement.
+ * Returns the trivial plans in the order to try them: single-value queries in simple mode, the same
+ * in the original protocol mode, then standalone plain queries. A second list substitutes the plain
+ * queries for the statement in the original plan.
  */
 function simplestPlans(
   { trial, mismatch }: FoundMismatch,
@@ -187,12 +195,14 @@ function simplestPlans(
   const queries = literalQueries(trial.evidence, mismatch, types)
   const ways = sent.delivery === 'simple' ? [sent] : [PLAINLY, sent]
   const literals = ways.flatMap((way) => queries.map((sql) => alone({ ...way, sql })))
-  // A race in the server hangs any query at times, and would be blamed on some value. Runs that are answered cost little.
+  // A race in the server can hang any query, and some value would get the blame. So repeat `SELECT
+  // 1` first, which is cheap if it succeeds.
   const times = mismatch.mismatch === 'hang' ? FLAKY_RUNS : 0
   const often = Array<Plan>(times).fill(alone({ ...sent, sql: 'SELECT 1' }))
   if (isFlaky && isUnanswered(mismatch)) return [often]
   literals.unshift(...often)
-  // What is never answered is not reduced any further. An endpoint may have no extended protocol at all, or ignore a Flush.
+  // Hangs and crashes are not reduced further, so check here whether the endpoint lacks the
+  // extended protocol entirely or ignores Flush.
   if (isUnanswered(mismatch) && sent.delivery !== 'simple' && sent.delivery !== 'copy') {
     const one: Statement = { sql: 'SELECT 1', params: [], delivery: 'extended' }
     const { messages } = sent.wire ?? {}
@@ -212,7 +222,7 @@ function simplestPlans(
 
 const PLAINLY: Omit<Statement, 'sql'> = { params: [], delivery: 'simple' }
 
-/** The delivery and wire form of a statement, without what belongs to its text. */
+/** Returns a statement's protocol mode and wire form, without its text and parameters. */
 function sentAlike({ delivery, wire }: Statement): Omit<Statement, 'sql'> {
   return { params: [], delivery, ...(wire && { wire }) }
 }

@@ -22,16 +22,17 @@ import { stillAsks } from './embed-oracle-query.js'
 
 export const REDUCE_EXECUTIONS_MAX = 2_000
 
-/** Options for a reduction that a campaign does not need. */
+/** Reduction options that a campaign does not need. */
 export interface ShrinkOptions {
   readonly maxExecutions?: number
   /**
-   * Pairs of targets on which candidates run concurrently. The first pair is the campaign's own. Without it, candidates
-   * run one by one.
+   * Pairs of targets for running candidates concurrently, starting with the campaign's own. If
+   * absent, candidates run one at a time.
    */
   readonly lanes?: readonly Sides[]
   /**
-   * Opens the journal of a reduction: the answers from an interrupted run of it, and a function that stores new ones.
+   * Opens a reduction's journal: the results from an interrupted attempt, and a function that
+   * stores new ones.
    */
   readonly journal?: (signature: MismatchSignature) => ReductionJournal
   readonly onProgress?: (progress: ShrinkProgress) => void
@@ -42,7 +43,7 @@ export interface ReductionJournal {
   readonly remember: (key: string, answer: CandidateResult) => void
 }
 
-/** The progress of a reduction. `recalled` counts the answers that came from the journal. */
+/** The progress of a reduction. `recalled` counts the results taken from the journal. */
 export interface ShrinkProgress {
   readonly case: Case
   readonly executions: number
@@ -67,9 +68,10 @@ export interface ConfirmedReduction {
 }
 
 /**
- * Reduces a case and runs the result again. Where that does not show the finding every time, there are two possible reasons.
- * Either concurrent candidates disturbed each other: then the reduction is repeated one by one. Or the finding is
- * flaky: then each candidate is run several times. Undefined where the finding was not seen again at all.
+ * Reduces a case and confirms the result. If the result does not reproduce every time, there are
+ * two possible reasons. Concurrent candidates may have interfered, so the reduction is repeated
+ * serially. Or the finding is flaky, so each candidate is run several times. Returns undefined if
+ * the finding never reproduced.
  */
 export async function shrink(
   task: ShrinkTask,
@@ -91,7 +93,7 @@ export async function shrink(
   const flaky = () => reduceFlaky({ ...task, runs }, sides, alone)
   if (!small) return flaky()
   const often = await unlessCutShort(flaky)
-  // A small case that seldom shows the finding helps more than the original, which is kept beside it.
+  // A small case that rarely reproduces is more useful than the original, which is reported as well.
   const isReduced = often?.reduction.minimal || often?.reduction.case !== task.original
   return often?.runs.seen && isReduced ? often : small
 }
@@ -109,8 +111,9 @@ function common(
 }
 
 /**
- * Reduces a finding that shows in every run, and confirms the result on the campaign's own sides. The result may be flaky: a large
- * case can meet a flaky fault every time, and a small candidate can meet it by chance.
+ * Reduces a finding that reproduces in every run, and confirms the result on the campaign's own
+ * targets. The result may still be flaky: a large case can hit a flaky bug every time, and a small
+ * candidate can hit it by chance.
  */
 async function reduceSure(
   task: ShrinkTask,
@@ -126,7 +129,7 @@ async function reduceSure(
   const reduction = await reduceCase(task.original, runner.stillFails, how)
   const count = (times: number) =>
     unlessCutShort(() => countRuns(reduction.case.plan, task.signature, sides, { ...task, times }))
-  // A crash or a hang is run only once, because each costs a restart or a time limit.
+  // Rerun a crash or hang only once, because each costs a restart or a timeout.
   const isOnce = isUnanswered(task.signature) || task.runs.of === 0
   const isUnreduced = reduction.case === task.original && !reduction.minimal && task.runs.last
   const again = isUnreduced ? task.runs : await count(isOnce ? 1 : task.runs.of)
@@ -136,13 +139,13 @@ async function reduceSure(
   }
   const more = isUnanswered(task.signature) ? undefined : await count(FLAKY_RUNS - again.of)
   const runs = more ? together(again, more) : again
-  // Each candidate had one run, so what was kept may not be needed.
+  // Each candidate of this flaky finding ran only once, so the result may not be minimal.
   return (
     runs.last && { reduction: unproven(reduction), tiers: runner.tiers, runs, shown: runs.last }
   )
 }
 
-/** Reduces a flaky finding. Each candidate is run until it shows the finding, so often that few are missed. */
+/** Reduces a flaky finding. Each candidate is retried often enough that few reproducing ones are missed. */
 async function reduceFlaky(
   task: ShrinkTask,
   sides: Sides,
@@ -169,7 +172,7 @@ async function reduceFlaky(
   })
   const final = await count(reduction.case)
   const shown = final.last ?? runner.shown(reduction.case) ?? task.runs.last
-  // If the result no longer shows the fault, smaller candidates may have missed it by chance.
+  // If the result no longer reproduces, smaller candidates may also have missed the bug by chance.
   const proven = final.seen > 0 ? reduction : unproven(reduction)
   return shown && { reduction: proven, tiers: runner.tiers, runs: final, shown }
 }

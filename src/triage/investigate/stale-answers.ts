@@ -13,13 +13,13 @@ import type { LookPlace } from '../isolate.js'
 import { isOfStored, mayFollowWrite } from '../symptoms.js'
 import type { Finding } from './finding.js'
 
-/** How one of the faults in STALE is recognised. It looks different in every statement. */
+/** How to detect one of the stale-result bugs in STALE, whose symptoms vary with the statement. */
 export interface Staleness {
   readonly diagnosis: string
   readonly blame: Blame
   readonly mayCause: (difference: CaseDifference, sides: Sides) => boolean
   readonly question: (sides: Sides) => Plan
-  /** The plan as a client would send it to avoid the fault. Each step keeps its index. */
+  /** Rewrites a plan the way a client would to avoid the bug. Each step keeps its index. */
   readonly workaround: (plan: Plan) => Plan
 }
 
@@ -27,7 +27,7 @@ const TABLE = ['a', 'CREATE TABLE t AS SELECT 1000 AS i'] as const
 const WRITE = 'UPDATE t SET i = i + 1000'
 const READ = 'SELECT i FROM t'
 
-/** A node may be late for only some of the reads. */
+/** The probe repeats, because a node may lag on only some reads. */
 const ROUNDS = 10
 
 export const STALENESSES: readonly Staleness[] = [
@@ -55,7 +55,7 @@ export const STALENESSES: readonly Staleness[] = [
   ]),
 ]
 
-/** The nodes write in turn. After each write all of them read. */
+/** Builds a probe in which the nodes take turns writing, and all of them read after each write. */
 function writesOnEachNode({ subject, profile }: Sides): Plan {
   const readers = subject.facts.nodes.map((_, node) => ({ name: `n${node}`, node }))
   const writers = profile.followers === 'read-only' ? ['a'] : readers.map(({ name }) => name)
@@ -86,10 +86,10 @@ function ofPrepared(diagnosis: string, turns: Parameters<typeof planOfSessions>[
   }
 }
 
-/** Asks the question, and gives its first stale answer. With the workaround there must be none. */
+/** Runs the probe and returns its first stale result, provided that the workaround makes it disappear. */
 export async function staleAnswer({ question, workaround }: Staleness, place: LookPlace) {
   const { profile, reference } = place.sides
-  // The questions write, so they need a schema of their own.
+  // The probes write, so they need their own schema.
   const mayAsk = profile.capabilities.has('schemas') && profile.capabilities.has('multi-session')
   if (!mayAsk || isAbsent(reference.facts)) return undefined
   const plan = question(place.sides)
@@ -97,7 +97,10 @@ export async function staleAnswer({ question, workaround }: Staleness, place: Lo
   return shown && !(await firstStale(workaround(plan), place)) ? shown : undefined
 }
 
-/** The nodes must agree in the end, or else a write was lost and not late. */
+/**
+ * Finds the first stale result. The nodes must agree in the end, or else the write was lost rather
+ * than delayed.
+ */
 async function firstStale(question: Plan, place: LookPlace) {
   const { trial, all, doNodesAgree } = await caughtUp(question, place)
   const { reference, subject } = trial.evidence
@@ -109,7 +112,10 @@ async function firstStale(question: Plan, place: LookPlace) {
   return difference && doNodesAgree ? { difference, others: all, trial } : undefined
 }
 
-/** The finding of a question, named by its fault. `plan` is the case that has led to it. */
+/**
+ * Relabels a probe's finding with its diagnosis and an id derived from it. `plan` is the case that
+ * prompted the probe.
+ */
 export function asStale({ diagnosis, blame }: Staleness, found: Finding, plan: Plan): Finding {
   const { votes = [] } = found.attribution ?? {}
   const attribution = { diagnosis, blame, sentence: `${blame}: ${diagnosis}`, votes }
@@ -119,7 +125,7 @@ export function asStale({ diagnosis, blame }: Staleness, found: Finding, plan: P
   return { ...found, ...cases, id, signature: [diagnosis], attribution }
 }
 
-/** A trial of the case with the workaround; undefined where it still has the difference. */
+/** Reruns the case with the workaround. Returns the trial, or undefined if the difference remains. */
 export async function workedAround(
   { workaround }: Staleness,
   seen: { readonly difference: CaseDifference; readonly trial: Trial },
@@ -132,7 +138,7 @@ export async function workedAround(
   return all.some(isSame) ? undefined : trial
 }
 
-/** Runs a plan, and gives the nodes time to agree before their end states are read. */
+/** Runs a plan and gives the nodes time to converge before reading their end states. */
 async function caughtUp(plan: Plan, { sides, investigation: { oracles, settings } }: LookPlace) {
   let doNodesAgree = true
   const subject: ExecutionObserver = {

@@ -6,8 +6,8 @@ import { isSame } from '../differences.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
 /**
- * The finding without the steps after its mismatch, which had no part in it. So the runs that confirm a mismatch at
- * the beginning of a long case take little time. Returns the original finding where the oracle needs the whole case.
+ * Drops the steps after a mismatch, so that confirming an early mismatch in a long case is fast.
+ * Returns the original if the oracle needs the whole case.
  */
 export function upToMismatch(found: FoundMismatch, sides: Sides): FoundMismatch {
   const { trial, oracle, mismatch } = found
@@ -22,7 +22,10 @@ export function upToMismatch(found: FoundMismatch, sides: Sides): FoundMismatch 
   return same ? { trial: short, oracle, mismatch: same } : found
 }
 
-/** A statement that waits for a lock is sent before the step that it waits for is answered, so it stays. */
+/**
+ * Keeps directly following statements that wait for a lock, because they are sent before the
+ * preceding step is answered.
+ */
 function lengthUpTo(plan: Plan, stepIndex: number | undefined): number {
   if (stepIndex === undefined) return plan.steps.length
   let length = stepIndex + 1
@@ -42,7 +45,7 @@ export function cutAfter(evidence: Evidence, stepIndex: number | undefined): Evi
   }
 }
 
-/** The end state was read after the steps that are gone, so it is gone, too. */
+/** Truncates a history. Drops the end state, which was read after the removed steps. */
 function upTo(history: History, length: number): History {
   return {
     ...history,

@@ -7,8 +7,9 @@ import type { Finding } from './finding.js'
 import { type Investigation, investigate } from './investigate.js'
 
 /**
- * An oracle checks its rules with queries, and a subject that computes `<` or HAVING wrongly seems to break them with sound data.
- * Gives the finding of such a query, where it is wrong without any table; else the finding as it was.
+ * Oracles check their rules with queries, so a subject that evaluates `<` or HAVING wrongly seems
+ * to violate a rule although its data is correct. Returns a finding for the check query if it
+ * reduces to a single wrong statement, and otherwise the original finding.
  */
 export async function orWrongCheck(
   finding: Finding,

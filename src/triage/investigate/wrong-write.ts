@@ -21,8 +21,9 @@ interface Search {
 }
 
 /**
- * The index of the write of this kind at which the rows of the subject become wrong, before a mismatch. It is not enough that they
- * are wrong later: a right write may only have prepared the fault of another statement.
+ * Returns the index of the write of this kind at which the subject's rows become wrong, before a
+ * mismatch. Wrong rows at a later point are not enough: a correct write may only have set up
+ * another statement's bug.
  */
 export async function wrongWriteOf(
   kind: WriteKind,
@@ -38,12 +39,13 @@ export async function wrongWriteOf(
 }
 
 /**
- * The finding with the write after which the subject first has other rows than the reference, and with these rows. It stays as it
- * is where the rows are equal up to the mismatch, so that its answer is wrong by itself.
+ * Adds to a finding the first write after which the subject's rows differ from the reference's,
+ * along with those rows. If the rows match up to the mismatch, the result itself is wrong and no
+ * write is added.
  */
 export async function withWrite(finding: Finding, search: Search): Promise<Finding> {
   const { status, mismatch, trial } = finding
-  // In a flaky case the write is there by chance.
+  // In a flaky case, the write that the search finds would be arbitrary.
   if (status !== 'confirmed' || !isOfRows(mismatch.mismatch) || trial.evidence.concurrent)
     return finding
   if (statementsOf(finding.case.plan).every(({ sql }) => isRead(sql))) return finding
@@ -60,29 +62,35 @@ export async function withWrite(finding: Finding, search: Search): Promise<Findi
   return { ...finding, attribution: { ...attribution, diagnosis } }
 }
 
-/** The subject may compute that query wrongly, or store what no text shows, such as the member of a UNION. */
+/**
+ * The subject may evaluate the digest query wrongly, or store something that text does not show,
+ * such as the member of a UNION.
+ */
 const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their digest differs'
 
-/** Whether the smallest case of a write still leaves wrong rows. */
+/** Whether a write's reduced case still leaves wrong rows. */
 export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {
   const { evidence } = await tryPlan(plan, search.sides, [], search.investigation.settings)
   return (await wrongTable(committed(evidence, plan.steps.length), search)) !== undefined
 }
 
-/** How many steps are run again. The step of the mismatch is included only for wrong rows; otherwise it may hang or crash the server. */
+/**
+ * Returns how many steps to rerun. The mismatching step is included only for wrong rows, since
+ * otherwise it may hang or crash the server.
+ */
 function countOf({ trial, mismatch: { mismatch, stepIndex } }: MismatchTrial): number {
   if (stepIndex === undefined) return trial.evidence.plan.steps.length
   return isOfRows(mismatch) ? stepIndex + 1 : stepIndex
 }
 
-/** Undefined also where the search takes longer than a reduction may. */
+/** Also returns undefined if the search exceeds the reduction budget. */
 async function firstWrongWrite(finding: Finding, search: Search) {
   const { nowMs, reduceBudgetMs } = search.investigation
   const deadlineMs = nowMs() + reduceBudgetMs
   const { evidence } = finding.trial
   const steps = Array.from({ length: countOf(finding) }, (_, at) => at)
   const asItIs = (at: number) => upTo(finding.case.plan, at + 1)
-  // A smallest case may read the wrong rows before its COMMIT, and the end state shows only committed ones.
+  // A reduced case may read the wrong rows before its COMMIT, but the end state shows only committed rows.
   const ended = (at: number) => committed(evidence, at + 1)
   const isOpen = ended(steps.length - 1).steps.length > steps.length
   for (const planOf of isOpen ? [asItIs, ended] : [asItIs]) {
@@ -94,7 +102,10 @@ async function firstWrongWrite(finding: Finding, search: Search) {
   return undefined
 }
 
-/** The first of these steps after which a table is wrong. Short beginnings are tried first, because they are quick. */
+/**
+ * Finds the first of these steps after which a table is wrong. Short prefixes are tried first,
+ * because they run faster.
+ */
 async function firstWrong(
   steps: readonly number[],
   wrongAfter: (stepIndex: number) => Promise<string | undefined>,
@@ -113,7 +124,10 @@ async function firstWrong(
   return wrong
 }
 
-/** The first steps, and a COMMIT for each transaction that they leave open: only committed rows are in an end state. */
+/**
+ * Returns the first `count` steps plus a COMMIT for each open transaction, because the end state
+ * shows only committed rows.
+ */
 function committed({ plan, reference }: Evidence, count: number): Plan {
   const last = new Map(reference.records.slice(0, count).map((one) => [one.session, one.status]))
   const commits = [...last].flatMap(([session, status]): readonly Step[] =>
@@ -128,13 +142,16 @@ function upTo(plan: Plan, count: number): Plan {
 
 const ROWS = 'rows:'
 
-/** A table with wrong rows after a plan. Definitions do not count, because a server may describe every table in its own way. */
+/**
+ * Runs a plan and returns a table with wrong rows. Definitions are ignored, because a server may
+ * describe every table differently.
+ */
 async function wrongTable(plan: Plan, { sides, investigation }: Search) {
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
   if (!mismatchOf(trial)) return undefined
-  // A part of a case may keep a value of the clock that the whole case rolls back.
+  // A prefix of a case may keep a clock value that the whole case rolls back.
   const settings = { ...investigation.settings, repeatsReference: !trial.evidence.unrepeated }
   const again = { settings, oracles: ofState }
   const { reference, subject, unrepeated } = await asRepeated(trial.evidence, sides, again)
@@ -152,7 +169,10 @@ function objectsOf({ state }: History): readonly ReadonlyMap<string, string>[] {
 
 const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
 
-/** Reads a table on each node, as text, so that no fault of a type on the wire is in the way. Undefined where that fails. */
+/**
+ * Reads a table on each node and compares its rows. Values are cast to text, so that wire encoding
+ * bugs cannot interfere. Returns undefined if reading fails.
+ */
 async function rowsOf(
   { table, stepIndex }: Pick<WrongRows, 'table' | 'stepIndex'>,
   plan: Plan,
@@ -185,7 +205,7 @@ async function rowsOf(
   return isRight ? RIGHT_ROWS : undefined
 }
 
-/** The first line names the columns, which are VARCHAR only in this query. */
+/** Removes the types from the header line, because the columns are VARCHAR only in this query. */
 function asStored(rows: string): string {
   return rows.replace(/^.*/, (names) => names.replaceAll(/ (?:VARCHAR|oid \d+)(?= \||$)/g, ''))
 }

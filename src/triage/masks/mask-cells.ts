@@ -10,8 +10,8 @@ import { valueDifferenceOf } from '../../values/compare/value-difference.js'
 import { differencePatternText } from '../identity/difference-pattern.js'
 
 /**
- * Both results as canonical text. Cells of the subject that differ in the known way are replaced by the reference's;
- * all other differences remain.
+ * Returns both results as canonical text, with the subject's cells that have the given symptom
+ * replaced by the reference's. All other differences remain.
  */
 export function maskCells(
   reference: Rows,
@@ -34,7 +34,10 @@ export function maskCells(
   ]
 }
 
-/** The reference's column with the subject's name, except for a COPY, whose result has no column names. */
+/**
+ * Returns the reference's column with the subject's name, except for COPY, whose result has no
+ * column names.
+ */
 function nameKept(column: Column, told: Column | undefined): Column {
   return told && !isUndescribed(told) ? { ...column, name: told.name } : column
 }
@@ -44,9 +47,10 @@ interface Known {
   readonly columns: readonly Column[]
 }
 
-/** For rows of the subject that differ: the row with its known differences replaced. */
+/** Maps each differing subject row to a copy with the masked cells corrected. */
 function mendedRows(both: ComparableRows, known: Known): ReadonlyMap<Row, Row> {
-  // Of equal rows, one that is right in its place must stay. Otherwise the masked rows come in a wrong order.
+  // Exclude rows that match at their position. Otherwise, with duplicate rows, masking could put
+  // them in the wrong order.
   const isWrong = (_: Row, at: number) => !isSameRow(both.reference[at] ?? [], both.subject[at])
   const diff = diffRows(both.reference.filter(isWrong), both.subject.filter(isWrong), false)
   if (diff.kind !== 'content') return new Map()
@@ -65,8 +69,9 @@ function mendedRows(both: ComparableRows, known: Known): ReadonlyMap<Row, Row> {
 }
 
 /**
- * The subject's row that corresponds to a row of the reference: one that differs only in the known way, or else the
- * most similar one. Cells that are copied into the wrong row would show as a wrong value that nobody has sent.
+ * Finds the subject row that corresponds to a reference row: one that differs only by the masked
+ * symptom, or else the most similar. Copying cells into the wrong row would report a wrong value
+ * that the server never sent.
  */
 function partnerOf(
   ours: Row,

@@ -12,21 +12,23 @@ import { isRead } from '../../sql/statement-kind.js'
 import { maskCells } from './mask-cells.js'
 import { retyped } from './retyped.js'
 
-/** A difference that is to be removed from the evidence. */
+/** A difference to remove from the evidence. */
 export interface DifferenceMask {
   readonly oracle: Oracle
   readonly mismatch: Mismatch
   /**
-   * For values, it limits what is removed to this way of differing, or else to these types. Without it, the whole answer is taken
-   * for agreed.
+   * For value mismatches, limits masking to this symptom, or else to these types. If undefined, the
+   * whole result is treated as matching.
    */
   readonly match: KnownMatch | undefined
   readonly profile: Profile
 }
 
 /**
- * Copies of the evidence without a difference. Each masks one more answer of the step, because a batch may have it several
- * times; the first copy that is judged otherwise keeps all other differences. Empty where the difference cannot be removed. Later steps are not changed.
+ * Returns copies of the evidence with a difference masked. Each copy masks one more result of the
+ * step, because a multi-statement query may have the difference several times. The first copy whose
+ * verdict changes preserves all other differences. Later steps are unchanged. Returns an empty list
+ * if the difference cannot be masked.
  */
 export function maskDifference(evidence: Evidence, mask: DifferenceMask): readonly Evidence[] {
   const { stepIndex } = mask.mismatch
@@ -42,8 +44,9 @@ export function maskDifference(evidence: Evidence, mask: DifferenceMask): readon
 }
 
 /**
- * Whether the subject reports no transaction after a statement that has opened one. Either it reports none anywhere, or the
- * transaction has not begun. Only the later steps show which, by the rows that a ROLLBACK keeps.
+ * Whether the subject reports an idle status after a statement that opened a transaction. Either it
+ * never reports transactions, or the transaction did not begin. Only later steps can tell which, by
+ * whether rows survive a ROLLBACK.
  */
 export function isToldIdle({ mismatch, stepIndex = -1 }: Mismatch, evidence: Evidence): boolean {
   if (mismatch !== 'status' || evidence.subject.records[stepIndex]?.status !== 'I') return false
@@ -57,7 +60,10 @@ export function tellsStatus({ records }: History): boolean {
   return records.some(({ status = 'I' }) => status !== 'I')
 }
 
-/** Replaces each idle status by the reference's. If the subject reports other transactions, only in the one that begins at this step. */
+/**
+ * Replaces each idle status with the reference's. If the subject does report other transactions,
+ * only the one that begins at this step is changed.
+ */
 export function withoutIdle({ subject, ...rest }: Evidence, stepIndex = -1): Evidence {
   const right = rest.reference.records
   const session = right[stepIndex]?.session
@@ -74,8 +80,8 @@ export function withoutIdle({ subject, ...rest }: Evidence, stepIndex = -1): Evi
 }
 
 /**
- * Masks the mismatches of a verdict that repeat its first one; the caller masks the first. One judgement for each of them would take
- * minutes in a file with thousands of wrong tags.
+ * Masks all repeats of a verdict's first mismatch in one pass, leaving the first to the caller.
+ * Judging again after each one would take minutes for a file with thousands of wrong tags.
  */
 export function maskRepeats(evidence: Evidence, verdict: Verdict, mask: DifferenceMask): Evidence {
   const { oracle, match, mismatch: first } = mask
@@ -87,7 +93,8 @@ export function maskRepeats(evidence: Evidence, verdict: Verdict, mask: Differen
       subject[at]?.outcomes.map((one) => (one.kind === 'done' ? one.affected : one.kind)),
     ].join()
   const said = shapeAt(first.stepIndex)
-  // The oracle lists no further wrong count or needless result of a table, because it may follow from the first.
+  // The oracle does not list a table's further wrong counts or unexpected result sets, which may
+  // follow from the first, so find them by shape.
   const all =
     first.mismatch === 'affected-rows' || first.mismatch === 'outcome'
       ? subject.flatMap((_, stepIndex) =>
@@ -113,7 +120,10 @@ export function maskRepeats(evidence: Evidence, verdict: Verdict, mask: Differen
   }
 }
 
-/** Of values, a mask removes only the cells that are wrong in the same way. The summary of a type names its column. */
+/**
+ * Whether a mismatch repeats the first. All value mismatches qualify, because a mask removes only
+ * cells with the same symptom. Types are compared directly, because their summary names the column.
+ */
 function repeats(one: Mismatch, first: Mismatch): boolean {
   if (one.mismatch !== first.mismatch) return false
   if (one.mismatch === 'type')
@@ -127,7 +137,7 @@ function withoutReport(evidence: Evidence, record: StepRecord, mismatch: Mismatc
   return { ...evidence, subject: { ...evidence.subject, records } }
 }
 
-/** The evidence as if the subject had answered one step like the reference, in this way and in any other. */
+/** Returns the evidence as if the subject's entire result for one step had matched the reference's. */
 function asAgreed(evidence: Evidence, stepIndex: number): Evidence {
   const { plan, reference, subject } = evidence
   const right = reference.records[stepIndex]
@@ -149,7 +159,8 @@ function withPair(evidence: Evidence, at: number, { reference, subject }: Pair):
 }
 
 /**
- * The evidence in which a step is not compared with other ways to send its statement, and has no protocol violation or wrong tag.
+ * Stops comparing a step with the other ways of sending its statement, and removes its protocol
+ * violation or wrong tag.
  */
 function asOnlyWay(evidence: Evidence, record: StepRecord, { mismatch }: Mismatch): Evidence {
   const { stepIndex, outcomes } = record
@@ -165,7 +176,7 @@ function asOnlyWay(evidence: Evidence, record: StepRecord, { mismatch }: Mismatc
   return { ...evidence, plan: withoutName(evidence.plan, stepIndex), subject }
 }
 
-/** The plan in which a step is no longer marked as the same statement as others. */
+/** Removes a step's `same` label, which marks it as equivalent to other steps. */
 export function withoutName(plan: Plan, stepIndex: number): Plan {
   return mapStatements(plan, (one, at) => at === stepIndex && { ...one, same: undefined })
 }
@@ -250,8 +261,9 @@ function answeredAlike(left: Rows, { tag, count }: Rows): Rows {
 }
 
 /**
- * Changes the type of every column that has exactly the two types of the mismatch. Where the numbers of columns differ, or
- * binary has the OID 0, the whole result is replaced, because nothing is left to compare.
+ * Changes the type of every column that has exactly the mismatch's two types. If the column counts
+ * differ, or a binary column has OID 0, nothing is left to compare and the whole result is
+ * replaced.
  */
 function withTypeOf(left: Rows, right: Rows, mismatch: Mismatch): Rows {
   const isBytes = ({ type }: Column) => type.kind === 'pg' && type.format && type.oid === 0
@@ -287,12 +299,12 @@ function withoutCells(left: Rows, right: Rows, types: readonly string[]): Outcom
   return [blank(left), blank(right)]
 }
 
-/** Kinds of mismatch where both sides did the same and only their answers differ. */
+/** Mismatch kinds in which both sides had the same effect and only their responses differ. */
 const SAID_OTHERWISE = ['column-names', 'type', 'value', 'order', 'tag']
 
 /**
- * Whether later mismatches may be consequences of this one: the sides have different transaction states, a connection
- * was lost, or one side has written what the other has not.
+ * Whether later mismatches may be consequences of this one: the transaction states differ, a
+ * connection was lost, or only one side performed a write.
  */
 export function hasConsequences(
   found: Mismatch,
@@ -317,12 +329,15 @@ export function hasConsequences(
   return mismatch !== 'error-class' && !isRead(sent.sql)
 }
 
-/** Whether the sides may hold other rows after a mismatch, or before it. */
+/** Whether the two sides' tables may hold different rows before or after a mismatch. */
 export function mayLeaveOtherRows(mismatch: Mismatch, evidence: Evidence): boolean {
   return isOfRows(mismatch.mismatch) || hasConsequences(mismatch, evidence)
 }
 
-/** Whether the subject has answered fewer statements of a text than the reference. It may not have executed the others. */
+/**
+ * Whether the subject returned fewer results for a multi-statement query than the reference. It may
+ * not have executed the remaining statements.
+ */
 export function lacksAnswers({ reference, subject }: Evidence, stepIndex: number): boolean {
   const [right = 0, said = 0] = [reference, subject].map(
     ({ records }) => records[stepIndex]?.outcomes.length,
@@ -335,11 +350,11 @@ function haveBothSucceeded({ reference, subject }: Evidence, stepIndex: number):
   return [reference, subject].every(({ records }) => records[stepIndex]?.outcomes.every(isSuccess))
 }
 
-/** Whether the session of a step gives no further answer after it, or only the rest of a broken one. */
+/** Whether the step's session gets no further response, or only the remainder of a malformed one. */
 function losesConnection({ subject: { records } }: Evidence, stepIndex: number): boolean {
   const { session, outcomes } = records[stepIndex] ?? {}
   const next = records.find((record) => record.stepIndex > stepIndex && record.session === session)
-  // An answer with a status was read to its end, so it is not the rest of an earlier one.
+  // A response with a status was read to its end, so it is not the remainder of an earlier one.
   const isBroken = outcomes?.at(-1)?.kind === 'violation' && next?.status === undefined
   return (
     next?.outcomes.some(({ kind }) => kind === 'unknown' || (isBroken && kind === 'violation')) ??

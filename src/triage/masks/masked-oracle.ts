@@ -12,8 +12,9 @@ import { rememberEvidence } from '../identity/seen-in.js'
 import { maskDifference, maskRepeats } from './mask-difference.js'
 
 /**
- * An oracle that ignores known differences, while another one after them is confirmed and reduced. Statements become shorter
- * meanwhile, so those at its step, and those in how the endpoint reports, are matched only by how the answers differ.
+ * Wraps an oracle so that it ignores earlier differences while a later one is confirmed and
+ * reduced. Reduction changes the statements, so differences at the same step and reporting
+ * differences are matched by symptom only.
  */
 export function maskedOracle(
   oracle: Oracle,
@@ -27,12 +28,13 @@ export function maskedOracle(
       return symptomOf(hit.key) === symptomOf(key)
     return JSON.stringify(hit.key) === JSON.stringify(key)
   }
-  // An earlier difference that looks like the sought one is not masked, because that would hide both.
+  // Do not mask an earlier difference that looks like the one sought, because that would hide both.
   const isTwin = (hit: CaseDifference) => !hit.known && isSeen(hit, sought.key)
   const own = hits.filter((hit) => hit.oracle.name === oracle.name && !isTwin(hit))
   if (own.length === 0) return oracle
   const judge = (all: Evidence, profile: Profile): Verdict => {
-    // An accepted one is ignored once at each step, any other once for each answer. What differs after that is another difference.
+    // Ignore a known difference once per step, and any other once per result. Whatever still
+    // differs is a separate difference.
     const done = new Map<string, number>()
     for (let evidence = all; ; ) {
       const verdict = oracle.judge(evidence, profile)
@@ -50,7 +52,8 @@ export function maskedOracle(
       }
       done.set(place, times + 1)
       const mask = { oracle, mismatch: verdict, match: hit.match, profile }
-      // Equal counts are masked together, whether they are too high or too low.
+      // `maskRepeats` masks all equal counts, whether too high or too low, so it could hide the
+      // count that we are looking for.
       const isTogether = isHabit(hit) && sought.key.kind !== 'affected-rows'
       const masks = maskDifference(
         isTogether ? maskRepeats(evidence, verdict, mask) : evidence,

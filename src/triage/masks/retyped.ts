@@ -12,9 +12,10 @@ import { textReader } from '../../values/postgres/from-pg-text.js'
 import { duckTypeOfOid } from '../../values/postgres/wire-canonical.js'
 
 /**
- * The subject's result with one column converted to the reference's type. A value that differs only because of its type
- * becomes the reference's value: `1.5` for `1.50`, `2024-02-29 00:00:00` for `2024-02-29`, the text of a number. A text
- * that is no value of the type is marked, so that it still differs.
+ * Converts one column of the subject's result to the reference's type. A value that differs only
+ * because of its type becomes the reference's value: `1.5` for `1.50`, `2024-02-29 00:00:00` for
+ * `2024-02-29`, or a number sent as text. Text that is not a valid value of the type is marked, so
+ * that it still differs.
  */
 export function retyped(reference: Rows, subject: Rows, index: number): Rows {
   const [wanted, told] = [reference.columns[index], subject.columns[index]]
@@ -39,7 +40,7 @@ export function retyped(reference: Rows, subject: Rows, index: number): Rows {
   return { ...subject, columns: subject.columns.with(index, { ...told, type: wanted.type }), rows }
 }
 
-/** Under a wrong OID, binary may still have the layout of a right one. */
+/** A binary value with a wrong OID may still use the layout of a correct OID. */
 function rightReaders({ type }: Column) {
   if (type.kind !== 'duckdb') return []
   const wanted = parseDuckType(type.name)
@@ -48,12 +49,15 @@ function rightReaders({ type }: Column) {
     .map((oid) => binaryReader(wanted, oid))
 }
 
-/** The cell read as the reference's type: under the OID of text, PostgreSQL's `t` is still a BOOLEAN. */
+/**
+ * Parses a cell as the reference's type. For example, PostgreSQL's `t` is still a BOOLEAN even if
+ * it has the OID of text.
+ */
 function asWanted(cell: string, { type }: Column): string | undefined {
   return type.kind === 'duckdb' ? textReader(parseDuckType(type.name))(cell) : undefined
 }
 
-/** The reference's values of a column, by each form in which a subject may send them. */
+/** Indexes a reference column's values by every form in which a subject may send them. */
 function valuesByForm(
   rows: readonly Row[],
   index: number,
@@ -68,7 +72,7 @@ function valuesByForm(
   return values
 }
 
-/** The forms of a value: unchanged, as a normalised number or timestamp, and as DuckDB prints it. */
+/** Lists the forms of a value: unchanged, as DuckDB prints it, and as a normalized number or timestamp. */
 function formsOf(cell: string, column: Column): readonly string[] {
   const type = column.type.kind === 'duckdb' ? parseDuckType(column.type.name) : undefined
   const printed = type && duckdbTextOf(cell, type)
@@ -81,7 +85,7 @@ function isText({ type }: Column): boolean {
   return known !== undefined && typeKey(known) === 'VARCHAR'
 }
 
-/** Numbers and timestamps without the zeros that are there only because of the type. */
+/** Strips the zeros that a number or timestamp has only because of its type. */
 function plainForm(cell: string): string {
   if (/^-?\d+(?:\.\d+)?$/.test(cell)) return withoutZeros(cell)
   if (/^-?\d+(?:\.\d+)?e[+-]?\d+$/i.test(cell)) return withoutZeros(expanded(cell))
