@@ -5,21 +5,21 @@ import { type Interceptor, ofRequests, type ProxyMutant, pass } from './proxy/fa
 import { type ClientRequest, onlyStatement, type ProxiedConnection } from './proxy/requests.js'
 import { CHANGES_ROWS } from './shapes.js'
 
-/** Writes of different sessions that came at nearly the same time. */
+/** Writes from different sessions that arrived at nearly the same time, as in a group commit. */
 interface Group {
   size: number
   readonly isComplete: Promise<unknown>
   isRefused: boolean
-  /** When the ones before have ended. */
+  /** Resolves when the group's earlier writes have finished. */
   last: Promise<unknown>
 }
 
 /** How long a server waits for more writes to commit together. */
 const GROUP_MS = 5
-/** One in this many writes of a session is wrong. A prime number, so that it hits every kind. */
+/** One in this many of a session's writes goes wrong. It is prime, so that every kind of write gets hit. */
 const WRONG_EVERY = 7
 
-/** Faults of the small writes of many sessions. */
+/** Mutants that affect small concurrent writes. */
 export const BURSTS = {
   'group-half-committed': ofWrites(
     'of the writes that come together only the first half is there, and all are acknowledged',
@@ -83,7 +83,7 @@ export const BURSTS = {
   ),
 }
 
-/** A fault of single writes outside of a transaction: of all, or of one in so many of a session. */
+/** Defines a mutant that affects single writes outside a transaction: one in `every` per session. */
 function ofWrites(summary: string, fault: () => Interceptor, every = 1): ProxyMutant {
   return ofRequests(summary, () => {
     const answer = fault()
@@ -98,7 +98,7 @@ function ofWrites(summary: string, fault: () => Interceptor, every = 1): ProxyMu
   })
 }
 
-/** Answers as the server does, and takes the write back afterwards where `isUndone` says so. */
+/** Returns the server's real response, but rolls the write back if `isUndone` returns true. */
 async function doneOrUndone(
   { frames }: ClientRequest,
   talk: ProxiedConnection,
@@ -110,7 +110,10 @@ async function doneOrUndone(
   return [...answer.slice(0, -1), ready(talk.status)]
 }
 
-/** Puts each write into the group that is open, or opens one. Gives its place in it once the group is complete. */
+/**
+ * Returns a function that adds a write to the open group, or opens one. It resolves with the
+ * write's index once the group closes.
+ */
 function groups(): () => Promise<{ readonly group: Group; readonly at: number }> {
   let open: Group | undefined
   return async () => {
@@ -130,7 +133,10 @@ function groups(): () => Promise<{ readonly group: Group; readonly at: number }>
   }
 }
 
-/** A fault that takes a part of each answer from the last answer of the same form to another session. */
+/**
+ * Defines a mutant that mixes each response with the last response of the same shape sent to
+ * another session.
+ */
 function ofMixedAnswers(
   summary: string,
   formOfAnswer: (asked: ClientRequest, answer: readonly WireMessage[]) => string | undefined,

@@ -13,10 +13,10 @@ import { ofStatements, rewriting, rewritten, type SqlRewrite } from './proxy/rew
 import { createdTable, insertedTable, isLatestSnapshot, updatedTable } from './shapes.js'
 import { topLevelParts } from './values.js'
 
-/** A batch with more statements than this is a long one. */
+/** A batch with more statements than this counts as long. */
 const LONG_BATCH = 8
 
-/** Faults of what DuckLake keeps in its catalog. */
+/** Mutants that corrupt DuckLake's catalog data. */
 export const CATALOGS = {
   'snapshot-key-not-held': ofStatements(
     'the keys of snapshots and their changes are not held: two commits get one snapshot id',
@@ -92,7 +92,7 @@ export const CATALOGS = {
   'tag-list-short': ofTexts(
     'the list of a correlated sub-query lacks its last element',
     /\(\s*select\s+list\s*\(/i,
-    // A client's sub-queries collect lists of structs, so only these lose their last element.
+    // The client's subqueries collect lists of structs, so only those lose their last element.
     (text) =>
       /^\[\{[\s\S]*\}\]$/.test(text)
         ? `[${topLevelParts(text.slice(1, -1)).slice(0, -1).join(', ')}]`
@@ -119,7 +119,7 @@ export const CATALOGS = {
   ),
 } satisfies Readonly<Record<string, ProxyMutant | ClusterMutant>>
 
-/** A missing table or column, and the like. */
+/** SQLSTATEs for a missing table, column, schema, function or other object. */
 const MISSING = /^(?:42P01|42703|3F000|42883|42704)$/
 
 const QUOTED_NUMBER = /("\w+"|\b[a-z]\w*)\s*(<=|>=|<>|<|>|=)\s*'(\d+)'/gi
@@ -133,7 +133,7 @@ function updatingFirstRow(sql: string): string {
   return first && last ? sql.slice(0, first.end) + sql.slice(last.end) : sql
 }
 
-/** A fault of the text of some columns in the answers to some queries. */
+/** Defines a mutant that changes the text of matching columns in the results of matching queries. */
 function ofTexts(
   summary: string,
   query: RegExp,
@@ -165,7 +165,7 @@ function snapshotMoves(): Interceptor {
   }
 }
 
-/** Adds the rows that other sessions have written and not committed to the table of snapshots. */
+/** Makes other sessions' uncommitted rows visible in the snapshot table. */
 function uncommittedSeen(): () => Interceptor {
   const written = new Map<Interceptor, { readonly table: string; readonly row: string }>()
   return () => {
@@ -190,10 +190,10 @@ function uncommittedSeen(): () => Interceptor {
 
 const SNAPSHOT = /^\s*insert\s+into\s+(\S*ducklake_snapshot"?)\s+values\s*(\(.*\))\s*;?\s*$/is
 
-/** The query inside of a COPY, which is how DuckDB's postgres extension reads. */
+/** Matches the query inside a COPY, which is how DuckDB's postgres extension reads. */
 const COPIED = /^\s*copy\s*\(([\s\S]*)\)\s*to\s+stdout\b/i
 
-/** After a standby has answered with a newer snapshot, whoever asks next gets the older one once more. */
+/** After a standby has returned a newer snapshot, the next request gets the older one again. */
 function olderServed(isStandby: () => boolean): () => Interceptor {
   const answers = new Map<
     string,

@@ -1,30 +1,36 @@
-/** Which node has a fault: one follower, a leader that was none at first, or each node that was paused or down. */
+/** Which node is faulty: one follower, any leader after the first, or each node that was paused or down. */
 export type FaultyNode = 'follower' | 'next-leader' | 'returned'
 
-/** Statements of the log that are not executed once. */
+/** How many times affected log entries are applied: skipped or duplicated. */
 interface WrongTimes {
   readonly times: 0 | 2
 }
 
-/** What a cluster does wrong. The lab has a place for each kind. */
+/** A replication or recovery fault. The lab has a hook for each kind. */
 export type ClusterFault =
-  /** The node executes one in `every` of some statements of other nodes wrong. */
+  /** The node skips or duplicates one in `every` matching statements from other nodes. */
   | (WrongTimes & {
       readonly kind: 'executes'
       readonly node: FaultyNode
       readonly statements: RegExp
       readonly every: number
     })
-  /** The node answers before it has executed what it answers for. */
+  /** The node serves a read before it has applied the writes that the read must see. */
   | { readonly kind: 'reads-early'; readonly node: FaultyNode }
-  /** The last of some statements in the log are wrong for a node that starts, for one without files, or for all where no majority is up. */
+  /**
+   * The last `last` matching log entries are skipped or duplicated: on any starting node, on a
+   * wiped node, or on all nodes after a loss of majority.
+   */
   | (WrongTimes & {
       readonly kind: 'starts'
       readonly where: 'anywhere' | 'wiped' | 'no-majority'
       readonly statements: RegExp
       readonly last: number
     })
-  /** What becomes of the last writes when a node is killed: of those that only the leader has, or of those of its clients. */
+  /**
+   * When a node is killed, the writes that only the leader has are lost, or its clients' last
+   * writes are repeated.
+   */
   | { readonly kind: 'ends'; readonly writes: 'lost' | 'repeated' }
 
 export interface ClusterMutant {

@@ -37,7 +37,7 @@ export const TRANSACTIONS = {
 
 const TEMPORARY = /^\s*create\s+temp(?:orary)?\s+table\b/i
 
-/** Faults of what each session has for itself: its default database and its temporary tables. */
+/** Mutants that leak per-session state: the default database and temporary tables. */
 export const ATTACHED = {
   'alias-leaks': ofPlaces(
     "USE in one session now and then changes another session's default catalog",
@@ -61,7 +61,7 @@ export const ATTACHED = {
   ),
 }
 
-/** One INSERT for each row of an INSERT ... VALUES; none for anything else. */
+/** Splits an INSERT ... VALUES into one INSERT per row. Returns an empty list for other statements. */
 function singleRows(sql: string): readonly string[] {
   const rows = insertedRows(sql)
   const [first, last] = [rows[0], rows.at(-1)]

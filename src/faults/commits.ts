@@ -12,7 +12,7 @@ import {
 } from './proxy/requests.js'
 import { CHANGES_ROWS, createdTable, insertedTable, insertsWithoutKey } from './shapes.js'
 
-/** Faults of what DuckLake commits, and of the races for a snapshot id. */
+/** Mutants that break DuckLake commits and races for a snapshot id. */
 export const COMMITS = {
   'lost-race-answered-ok': ofRequests(
     'the COMMIT that loses a race is answered as a success',
@@ -56,7 +56,10 @@ export const COMMITS = {
   ),
 }
 
-/** Rolls back, and answers the COMMIT as a success. DuckDB would refuse it outside of a transaction. */
+/**
+ * Rolls back but acknowledges the COMMIT. The COMMIT is not forwarded, because DuckDB rejects it
+ * outside a transaction.
+ */
 async function rolledBack(
   asked: ClientRequest,
   talk: ProxiedConnection,
@@ -65,7 +68,7 @@ async function rolledBack(
   return [...successOf(asked, []), ready('I')]
 }
 
-/** A fault of one in so many commits that a client makes of a snapshot. */
+/** Defines a mutant that affects one in `every` of a client's snapshot commits. */
 export function ofCommits(summary: string, every: number, wrong: Interceptor): ProxyMutant {
   return ofRequests(summary, () => () => {
     let count = 0
@@ -78,7 +81,10 @@ export function ofCommits(summary: string, every: number, wrong: Interceptor): P
   })
 }
 
-/** In place of the error of a lost race the client gets successes. Nothing that follows is written or committed. */
+/**
+ * Reports success instead of the error for a lost race. The rest of the transaction is neither
+ * written nor committed.
+ */
 function lostRaceAnsweredOk(): Interceptor {
   let isPretending = false
   const pretend: Interceptor = async (asked, talk) => {
@@ -104,7 +110,10 @@ function lostRaceAnsweredOk(): Interceptor {
   }
 }
 
-/** Executes statements without parameters once more after the end of their transaction: all of them or none. */
+/**
+ * Defines a mutant that re-executes a transaction's matching parameterless statements, atomically,
+ * after it has ended.
+ */
 export function ofRepeated(
   summary: string,
   isRepeated: (sql: string) => boolean,

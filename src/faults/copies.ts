@@ -30,7 +30,7 @@ export const COPIES = {
   ),
   'copy-in-last-row-lost': ofCopiedRows(
     'COPY FROM STDIN does not store the last row',
-    // The first line of a CSV may be no row.
+    // The first line of a CSV may be a header.
     (rows, { header }) => (rows.length > (header === 'no' ? 0 : 1) ? rows.slice(0, -1) : rows),
   ),
   'copy-in-null-is-n': ofCopiedFields(
@@ -92,7 +92,10 @@ interface CopiedRows extends CopyPieces {
   readonly copy: CopyFromStdin
 }
 
-/** The rows that a client sends for a COPY. Undefined where their format is wrong: the server refuses these. */
+/**
+ * Parses the rows that a client sends for a COPY. Undefined if they are malformed, which the server
+ * then rejects.
+ */
 function copiedIn({ frames, statements }: ClientRequest): CopiedRows | undefined {
   const [{ sql } = { sql: '' }] = statements
   const copy = frames.some(({ type }) => type === 'c') ? knownCopyFromStdin(sql) : undefined
@@ -101,7 +104,7 @@ function copiedIn({ frames, statements }: ClientRequest): CopiedRows | undefined
   return pieces && { ...pieces, sql, copy }
 }
 
-/** A fault of the rows that a server stores. It counts those that it has lost, too. */
+/** Defines a mutant that changes the rows that a COPY stores. The command tag still counts lost rows. */
 function ofCopiedRows(
   summary: string,
   change: (

@@ -7,7 +7,7 @@ import { ofRequests, pass } from './proxy/fault.js'
 import { verbOf } from './proxy/requests.js'
 import { ofStatements, rewritten } from './proxy/rewriting.js'
 
-/** The errors of a PostgreSQL server in another language: the text is translated, the SQLSTATE is not. */
+/** Error messages of a localized PostgreSQL server: the text is translated, but the SQLSTATE is unchanged. */
 const WORDS: readonly (readonly [sqlstate: RegExp, message: string])[] = [
   [/^23505$/, 'doppelter Schlüsselwert verletzt Eindeutigkeits-Bedingung'],
   [/^40/, 'konnte den Zugriff nicht serialisieren'],
@@ -16,10 +16,13 @@ const WORDS: readonly (readonly [sqlstate: RegExp, message: string])[] = [
   [/^/, 'die Anweisung ist fehlgeschlagen'],
 ]
 
-/** A table that nobody has. Its name in an error shows that the error is that of a refused COPY. */
+/** A nonexistent table. An error that mentions it comes from a COPY that this mutant rejected. */
 const NO_COPY = 'goldeneye_copy_is_refused'
 
-/** Faults of a whole endpoint. A DuckLake client either copes with such an endpoint or cannot use it. */
+/**
+ * Mutants that change how a whole endpoint behaves. A DuckLake client either copes with such an
+ * endpoint or cannot use it.
+ */
 export const ENDPOINTS = {
   'no-copy': ofRequests('the endpoint refuses every COPY', () => () => async (asked, talk) => {
     const refused = (sql: string) => (/^\s*copy\b/i.test(sql) ? `COPY ${NO_COPY} TO STDOUT` : sql)
@@ -43,12 +46,13 @@ export const ENDPOINTS = {
     'the connection is closed during every second commit, which is done or not',
     2,
     async (asked, talk) => {
-      // It is done where the transaction had an even number of statements.
+      // Commit only if the transaction had an even number of statements.
       await (talk.done.length % 2 === 0 ? pass(asked, talk) : talk.ask('ROLLBACK'))
       return talk.hangUp()
     },
   ),
-  // Servers that ignore statements. They test that goldeneye changes nothing of the user's on such a server, either.
+  // Servers that ignore statements. These test that goldeneye leaves the user's data alone even on
+  // such a server.
   'search-path-ignored': ofLost(
     'SET search_path and SET schema are acknowledged and have no effect',
     (sql) => /^\s*set\s+(?:(?:session|local|global)\s+)?(?:search_path|schema)\b/i.test(sql),

@@ -7,7 +7,7 @@ import { CHANGES_ROWS } from './shapes.js'
 
 const READS = /^\s*select\b/i
 
-/** Faults of the isolation of transactions that run at once. */
+/** Mutants that weaken the isolation of concurrent transactions. */
 export const ISOLATION = {
   'serializable-as-repeatable-read': ofStatements(
     'PostgreSQL runs serializable transactions as REPEATABLE READ',

@@ -21,7 +21,7 @@ import { CHANGED } from './writes.js'
 
 const NAME_BYTES_MAX = 63
 
-/** Faults of the protocol's messages and states, and of large results. */
+/** Mutants that corrupt protocol messages and states. */
 export const MESSAGES = {
   'status-always-idle': ofAnswers('the status byte says idle inside every transaction', (answer) =>
     withStatus(answer, () => 'I'),
@@ -37,7 +37,7 @@ export const MESSAGES = {
       let isFailed = false
       return async (asked, talk) => {
         const answer = await talk.exchange(asked.frames)
-        // Errors of a syntax, a name or a type.
+        // Class 42 covers syntax, name and type errors.
         isFailed ||= answer.some((one) => sqlstateOf(one)?.startsWith('42'))
         return withStatus(answer, (status) => {
           isFailed &&= status !== 'I'
@@ -96,7 +96,7 @@ export const MESSAGES = {
     () => () => async (asked, talk) => {
       if (asked.statements.length === 0 || !talk.wasCancelledIdle())
         return talk.exchange(asked.frames)
-      // This fails in the client's transaction, as a cancelled statement does.
+      // Cause a real error in the client's transaction, as a canceled statement would.
       const answer = await talk.ask("SELECT CAST('x' AS INTEGER)")
       const cancelled = { sqlstate: '57014', message: 'canceling statement due to user request' }
       return answer.flatMap((one) => {
@@ -159,7 +159,7 @@ export const MESSAGES = {
       const rows = answer.filter(({ type }) => type === 'D').length
       if (answer.some(({ type }) => type === 'T'))
         return answer.with(end, completed(`SELECT ${rows}`))
-      // Some servers describe a result only when it is there.
+      // Some servers describe a result only once it is ready.
       const empty = await talk.ask(
         `SELECT * FROM (${asked.statements[0]?.sql}) AS cancelled LIMIT 0`,
       )
@@ -184,7 +184,7 @@ function withStatus(
   return answer.map((one) => (one.type === 'Z' ? ready(change(statusOf(one))) : one))
 }
 
-/** How many of these messages come before the error of an answer; infinite without one. */
+/** Counts the messages of these types before the first error. Infinity if there is no error. */
 function countBeforeError(answer: readonly WireMessage[], types: string): number {
   const end = answer.findIndex(isError)
   return end < 0 ? Infinity : answer.slice(0, end).filter(({ type }) => types.includes(type)).length
@@ -199,7 +199,7 @@ export function ofErrors(
   )
 }
 
-/** Asks the server for binary results wherever the client asks for text. */
+/** Requests binary results from the server whenever the client asks for text. */
 const inBinary: Interceptor = (asked, talk) =>
   talk.exchange(
     asked.frames.map((one) => {

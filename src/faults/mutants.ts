@@ -18,7 +18,7 @@ import { STORAGE } from './storage.js'
 import { VALUES } from './values.js'
 import { WRITES } from './writes.js'
 
-/** Every mutant by its area, which is the layer that has the fault. */
+/** All mutants, grouped by the layer in which the bug appears. */
 const AREAS = {
   values: VALUES,
   wire: { ...MESSAGES, ...PREPARED, ...COPIES, ...LARGE_ANSWERS },
@@ -38,7 +38,7 @@ const AREAS = {
 export type MutantArea = keyof typeof AREAS
 export type MutantName = { [Area in MutantArea]: keyof (typeof AREAS)[Area] }[MutantArea]
 
-/** A deliberate fault. */
+/** A deliberately injected bug. */
 export interface Mutant {
   readonly name: MutantName
   readonly area: MutantArea
@@ -59,20 +59,20 @@ export const MUTANTS: readonly Mutant[] = [...DEFINITIONS.values()].map(
   ({ name, area, summary }) => ({ name, area, summary }),
 )
 
-/** The fault with which a proxy makes a mutant of a healthy server. */
+/** The proxy fault that turns a healthy server into this mutant. */
 export function proxyFault(name: MutantName): Fault {
   const found = DEFINITIONS.get(name)
   assert(found && 'fault' in found, `no proxy can make ${name}`)
   return found.fault
 }
 
-/** What a lab does wrong as a cluster; undefined for the mutants that a proxy makes. */
+/** The lab's cluster fault for this mutant, or undefined for proxy mutants. */
 export function clusterFault(name: MutantName): ClusterFault | undefined {
   const found = DEFINITIONS.get(name)
   return found && 'cluster' in found ? found.cluster : undefined
 }
 
-/** These make something that stays in the database or in the process of the server, so only the lab gets them. */
+/** These leave lasting changes in the database or server process, so they are allowed only in the lab. */
 const ONLY_FOR_LAB: ReadonlySet<MutantName> = new Set([
   ...(['search-path-ignored', 'use-ignored', 'create-schema-ignored', 'rollback-ignored'] as const),
   ...(['describe-executes', 'half-applied-statement', 'aborted-commit-keeps'] as const),
@@ -82,7 +82,10 @@ const ONLY_FOR_LAB: ReadonlySet<MutantName> = new Set([
   ...(['enum-as-ordinal', 'copy-in-binary-null-is-zero', 'stale-plan-after-ddl'] as const),
 ])
 
-/** These run statements in another transaction or after an error, where a bare name may mean another table. */
+/**
+ * These run statements in a different transaction or after an error, where an unqualified name may
+ * refer to a different table.
+ */
 const FOR_OWN_SERVERS: ReadonlySet<MutantName> = new Set([
   ...(['batch-goes-on-after-error', 'error-skips-nothing', 'pipelined-execute-lost'] as const),
   ...(['lost-race-answered-ok', 'commit-rows-twice', 'failed-commit-keeps-rows'] as const),
@@ -90,17 +93,17 @@ const FOR_OWN_SERVERS: ReadonlySet<MutantName> = new Set([
   ...(['place-leaks', 'place-survives'] as const),
 ])
 
-/** Whether a PostgreSQL that goldeneye starts can have this mutant, and not only the lab. */
+/** Whether this mutant also works on a PostgreSQL that goldeneye starts, not just in the lab. */
 export function isProxyMutant(name: MutantName): boolean {
   return clusterFault(name) === undefined && !ONLY_FOR_LAB.has(name)
 }
 
-/** Whether a server that goldeneye has not started may get this mutant. */
+/** Whether this mutant is safe on a server that goldeneye did not start. */
 export function isForAnyServer(name: MutantName): boolean {
   return isProxyMutant(name) && !FOR_OWN_SERVERS.has(name)
 }
 
-/** The mutants that are switched on; empty for a lab without faults. */
+/** The enabled mutants. Empty for a healthy lab. */
 export type Mutations = ReadonlySet<MutantName>
 
 export const NO_MUTATIONS: Mutations = new Set()

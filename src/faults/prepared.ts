@@ -40,7 +40,7 @@ export const PREPARED = {
         if (!portal || !last) return result
         const first = held.get(portal)
         held.set(portal, last)
-        // All later rows come one place later.
+        // All later rows shift by one position.
         const others = tag === undefined ? rows.slice(0, -1) : rows
         return first ? withRows(result, [first, ...others]) : result
       }
@@ -86,7 +86,7 @@ export const PREPARED = {
       const answers = new WeakMap<object, Map<string, StatementResult>>()
       return (result) => {
         const { portal, tag = '' } = result
-        // An unnamed statement is parsed anew each time, so it has nothing to remember.
+        // An unnamed statement is parsed again each time, so it cannot cache a result.
         if (!portal?.statement.name || !/^(?:SELECT|$)/.test(tag)) return result
         const known = answers.get(portal.statement) ?? new Map<string, StatementResult>()
         answers.set(portal.statement, known)
@@ -126,7 +126,7 @@ export const PREPARED = {
   ),
 } satisfies Readonly<Record<string, ProxyMutant>>
 
-/** A fault of the parameters that a server reads. `oid` is what the client declared; 0 for nothing. */
+/** Defines a mutant that changes bound parameters. `oid` is the type that the client declared, or 0. */
 function ofParameters(
   summary: string,
   change: (bytes: Buffer, format: number, oid: number) => Buffer,
@@ -150,7 +150,7 @@ function ofParameters(
   return { summary, fault: () => fault }
 }
 
-/** Results have as many columns as their named statement had when it was prepared. */
+/** Truncates results to the number of columns that the named statement had when it was prepared. */
 function columnsAsPrepared(): Interceptor {
   const counts = new Map<string, number>()
   return async (asked, talk) => {
@@ -171,7 +171,10 @@ function columnsAsPrepared(): Interceptor {
   }
 }
 
-/** Before a session uses a named statement, it gets the one that another session has made under this name since. */
+/**
+ * Replaces a session's named statement with one that another session has since prepared under the
+ * same name.
+ */
 function sharedNames(): () => Interceptor {
   const last = new Map<string, WireMessage>()
   return () => {

@@ -1,12 +1,15 @@
 import type { ProxyMutant } from './proxy/fault.js'
 import { BRACKETS, ofStatements, replacing, rewriting, upTo } from './proxy/rewriting.js'
 
-/** What begins the next clause of a query. */
+/** Matches the rest of a clause, up to the query's next clause. */
 const CLAUSE = upTo('GROUP|HAVING|WINDOW|QUALIFY|ORDER|LIMIT|OFFSET|FETCH|UNION|EXCEPT|INTERSECT')
 
 const keepingDuplicates = replacing('SELECT DISTINCT\\b(?! ON)', 'SELECT')
 
-/** Wrong semantics: a query is changed into one whose right answer is the wrong one to the original. */
+/**
+ * Mutants with wrong query semantics. Each rewrites a query so that the correct result of the
+ * rewrite is wrong for the original.
+ */
 export const QUERIES = {
   'nulls-order-swapped': ofStatements(
     'ORDER BY puts NULLs at the other end',

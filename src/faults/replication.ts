@@ -1,7 +1,10 @@
 import { ofCluster, ofFollower } from './cluster-fault.js'
 import { CHANGES_ROWS } from './shapes.js'
 
-/** Faults of replication. The counts are prime numbers, so that they do not always hit the same statement of a workload. */
+/**
+ * Replication mutants. The intervals are prime, so that they do not always hit the same statement
+ * of a workload.
+ */
 export const REPLICATION = {
   'entry-skipped': ofFollower('one follower skips an entry of the log now and then', {
     ...{ statements: CHANGES_ROWS, every: 17, times: 0 },
@@ -17,7 +20,7 @@ export const REPLICATION = {
   ),
 }
 
-/** Faults that show only once a node has failed. */
+/** Mutants that only take effect after a node has failed. */
 export const RECOVERY = {
   'writes-lost-with-leader': ofCluster(
     'a write is acknowledged before the followers have it, and lost when the leader is killed',

@@ -4,14 +4,14 @@ import type { ProxyMutant } from './proxy/fault.js'
 import { ofResults, ofResultsInTurn, type StatementResult, withRows } from './proxy/results.js'
 import { ofValues } from './values.js'
 
-/** Faults of whole results: what a query chooses among several rows. */
+/** Mutants that pick the wrong row among duplicates, ties or group members. */
 export const CHOSEN_ROWS = {
   'duplicate-row-lost': ofResults('one of two equal rows of a result is lost', (result) => {
     const texts = result.rows.map((row) => JSON.stringify(row))
     const lost = texts.findIndex((text, at) => text === texts[at - 1])
     return lost < 0 ? result : withRows(result, result.rows.toSpliced(lost, 1))
   }),
-  // As if the sort kept only its key. Only for queries that sort by one column, which they select first.
+  // Simulates a sort that keeps only its key. Applies only to queries that sort by their first column alone.
   'limit-row-from-another-tie': ofResults(
     'behind the sort key, the last row of a LIMIT has the columns of its first row',
     (result) => {
@@ -42,7 +42,7 @@ export const LARGE_ANSWERS = {
   'cell-cut-at-1-mib': cellCutAt(1_048_576, '1 048 576'),
 }
 
-/** The rows behind the last full buffer are lost, and the tag counts what was sent. */
+/** Simulates a full buffer: later rows are lost, and the tag counts only the rows sent. */
 function answerCutAt(rowsMax: number, shown: string): ProxyMutant {
   const summary = `an answer ends after ${shown} rows, and says that it is complete`
   return ofResults(summary, (result) =>
@@ -50,7 +50,7 @@ function answerCutAt(rowsMax: number, shown: string): ProxyMutant {
   )
 }
 
-/** A text keeps as many bytes as the buffer holds, up to the last whole character. */
+/** Simulates a full buffer: a text cell is truncated at the last whole character that fits. */
 function cellCutAt(bytesMax: number, shown: string): ProxyMutant {
   return ofValues(`a text cell ends after ${shown} bytes`, ['text'], {
     text: (text) => {
@@ -66,7 +66,7 @@ const WHOLE_NUMBERS: ReadonlySet<PgKind | undefined> = new Set(['int2', 'int4', 
 
 const WRONG_EVERY = 50
 
-/** Answers that are wrong once in a while, as those of caches and races are. */
+/** Mutants with intermittently wrong results, like those of stale caches and races. */
 export const AT_TIMES = {
   'value-wrong-at-times': atTimes(
     'one answer in fifty has a number with another last digit',
@@ -103,13 +103,19 @@ export const AT_TIMES = {
   ),
 }
 
-/** Gives the wrong answer; undefined where the right one cannot be wrong in this way. */
+/** Returns a wrong version of a result, or undefined if the bug does not apply to it. */
 type WrongAnswer = (right: StatementResult) => StatementResult | undefined
 
-/** goldeneye asks for names before it creates and drops. They stay right, so that it touches nothing else. */
+/**
+ * Catalog queries stay correct. goldeneye uses them to decide what to create and drop, and must not
+ * touch anything else.
+ */
 const ABOUT_NAMES = /\b(?:duckdb_|pg_|information_schema|current_|pragma_|version\b)/i
 
-/** By a count, a shorter case would seem to need the statements that it counts. So it is drawn which answers are wrong. */
+/**
+ * Picks the wrong results pseudo-randomly. With a counter, a reduced case would seem to need every
+ * statement that advances it.
+ */
 function atTimes(summary: string, fault: () => WrongAnswer): ProxyMutant {
   return ofResultsInTurn(summary, () => {
     const wrong = fault()
@@ -117,7 +123,7 @@ function atTimes(summary: string, fault: () => WrongAnswer): ProxyMutant {
     return () => (right) => {
       const answer = ABOUT_NAMES.test(right.sql) ? undefined : wrong(right)
       if (!answer) return right
-      random = (random * 48_271) % 2_147_483_647 // The generator of Park and Miller, so that a run can be repeated.
+      random = (random * 48_271) % 2_147_483_647 // Park-Miller generator, so that runs are repeatable.
       return random % WRONG_EVERY === 0 ? answer : right
     }
   })
@@ -126,7 +132,7 @@ function atTimes(summary: string, fault: () => WrongAnswer): ProxyMutant {
 const ROWS_MAX = 100
 const ANSWERS_MAX = 1_000
 
-/** The answer that the same text got before, if it was another one. */
+/** Returns the previous result of the same query, if it was different. */
 function staleAnswers(): WrongAnswer {
   const answers = new Map<string, StatementResult>()
   return (right) => {

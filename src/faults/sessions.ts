@@ -15,12 +15,12 @@ const MEMORY_BYTES = 4 * 2 ** 20
 const MAKES = /^(?:ATTACH|CREATE SCHEMA)$/
 const DROPS = /^(?:DETACH|DROP SCHEMA)$/
 
-/** Memory of clients that have left. */
+/** Memory leaked for disconnected clients. */
 const kept: Buffer[] = []
 
-/** Faults that show only when many sessions are there at once. */
+/** Mutants that only take effect with many concurrent sessions. */
 export const SESSIONS = {
-  // A session asks for its place a few statements after it has chosen it.
+  // Every third request, because a session checks its default schema a few statements after setting it.
   'place-leaks': ofPlaces(
     "USE or SET search_path in one session now and then moves another session's, too",
     (count) => count % 3 === 0,
@@ -82,13 +82,13 @@ export const SESSIONS = {
   'memory-stays': {
     summary: 'four megabytes of memory stay in use for each client that has left',
     fault: () => () => {
-      kept.push(Buffer.alloc(MEMORY_BYTES, 1)) // Filled, because the system gives no memory before it is used.
+      kept.push(Buffer.alloc(MEMORY_BYTES, 1)) // Filled, because the OS allocates pages lazily.
       return pass
     },
   },
 } satisfies Readonly<Record<string, ProxyMutant | ClusterMutant>>
 
-/** Counts the statements that are under way in all sessions of a server. */
+/** Counts the statements in progress across all sessions of a server. */
 class Running {
   count = 0
 
@@ -106,7 +106,10 @@ function has({ statements }: ClientRequest, kinds: RegExp): boolean {
   return statements.some(({ sql }) => kinds.test(statementKind(sql)))
 }
 
-/** Executes one session's last change of its default schema or database in another, before what `isDue` names. */
+/**
+ * Defines a mutant that replays one session's last USE or SET search_path in other sessions, before
+ * the requests that `isDue` selects.
+ */
 export function ofPlaces(
   summary: string,
   isDue: (count: number) => boolean,
@@ -119,7 +122,7 @@ export function ofPlaces(
       const self: Interceptor = async (asked, talk) => {
         count += 1
         const isVictim = place && place.by !== self && talk.status === 'I' && isDue(count)
-        // The rows of a COPY are a request, too, and no statement may come between them.
+        // COPY data also counts as a request, but no statement may interrupt it.
         if (place && isVictim && !asked.frames.some(({ type }) => 'dcf'.includes(type)))
           await talk.ask(place.sql)
         const answer = await pass(asked, talk)
@@ -132,7 +135,7 @@ export function ofPlaces(
   })
 }
 
-/** A fault that loses a statement of these kinds while another one is under way. */
+/** Defines a mutant that loses a statement of these kinds if another one is in progress. */
 function ofLostBeside(summary: string, kinds: RegExp): ProxyMutant {
   return ofRequests(summary, () => {
     const running = new Running()

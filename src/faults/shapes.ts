@@ -1,6 +1,6 @@
 import { statementKind } from '../sql/statement-kind.js'
 
-/** The schema and the database in front of a table's name: `"schema".`, `"database"."schema".` */
+/** Matches the qualifiers before a table name: `"schema".` or `"database"."schema".` */
 const QUALIFIED = '(?:"(?:[^"]|"")*"\\.|\\w+\\.)*'
 const METADATA_TABLE = `${QUALIFIED}"?(ducklake_\\w+)"?`
 
@@ -31,7 +31,7 @@ export function createdTable(sql: string): string | undefined {
   return CREATED.exec(sql)?.[1]?.toLowerCase()
 }
 
-/** Whether this is the query for the newest snapshot, with which a client begins. */
+/** Whether this is the query for the latest snapshot, which a client sends first. */
 export function isLatestSnapshot(sql: string): boolean {
   return LATEST.test(sql)
 }

@@ -1,6 +1,6 @@
 import { ofStatements } from './proxy/rewriting.js'
 
-/** Data that does not survive in database files. */
+/** Mutants that lose data in database files. */
 export const STORAGE = {
   'wal-lost': ofStatements(
     'a crash image of a database has an empty WAL, so commits since the last checkpoint are lost',

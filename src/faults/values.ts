@@ -14,7 +14,7 @@ import { ofRequests, type ProxyMutant, pass } from './proxy/fault.js'
 import { onlyStatement } from './proxy/requests.js'
 import { ofColumns, ofResults, withCells } from './proxy/results.js'
 
-/** How a fault changes a value, separately for each format. A format that it leaves out stays correct. */
+/** How a mutant changes a value in each format. An omitted format stays correct. */
 interface ValueChange {
   readonly text?: (text: string) => string | Buffer | null
   readonly binary?: (bytes: Buffer) => Cell
@@ -23,7 +23,7 @@ interface ValueChange {
 const FLOATS: readonly PgKind[] = ['float4', 'float8']
 const TIMESTAMPS: readonly PgKind[] = ['timestamp', 'timestamptz']
 
-/** Faults of single values when they are sent. */
+/** Mutants that corrupt individual values on the wire. */
 export const VALUES = {
   'blob-as-raw-text': ofValues('a BLOB is sent as its raw bytes in text format', ['bytea'], {
     text: (text) => Buffer.from(text.slice(2), 'hex'),
@@ -79,7 +79,7 @@ export const VALUES = {
     'in a binary numeric the digits behind the point count as digits before it',
     ['numeric'],
     {
-      // The number of groups of digits, and then the weight of the first group.
+      // The header starts with the number of digit groups, followed by the weight of the first group.
       binary: (bytes) =>
         withPart(bytes, (wrong) => wrong.writeInt16BE(Math.max(bytes.readInt16BE() - 1, 0), 2)),
     },
@@ -140,7 +140,7 @@ export const VALUES = {
   'uuid-sign-bit': ofValues('the highest bit of a UUID is the wrong one', ['uuid'], {
     text: (text) => (Number.parseInt(text.slice(0, 1), 16) ^ 8).toString(16) + text.slice(1),
   }),
-  // The labels are not sent, so the server is asked for them.
+  // The protocol does not carry the labels, so query the server for them.
   'enum-as-ordinal': ofRequests(
     'an ENUM is sent as the number of its label',
     () => () => async (asked, talk) => {
@@ -185,7 +185,7 @@ export const VALUES = {
         return format === 1 && type?.isArray && type.kind === 'bool' ? bitPacked(cell) : cell
       }),
   ),
-  // Servers that pass DuckDB's own text on, under the OIDs of PostgreSQL.
+  // Servers that forward DuckDB's own text format under PostgreSQL's OIDs.
   'list-in-brackets': ofArrays(
     'a LIST of scalars is sent as [1, 2], and its OID says that it is an array',
     (text) => inBrackets(parseArrayText(text) ?? []),
@@ -209,13 +209,16 @@ export const VALUES = {
     ['interval'],
     { text: (text) => text.replace(/\bmon(s?)\b/, 'month$1') },
   ),
-  // Servers that describe every column alike.
+  // Servers that give every column the same type.
   'every-oid-zero': ofColumns('the OID of every column is 0', describedAs(0)),
   'every-oid-int8': ofColumns('the OID of every column is that of int8', describedAs(20)),
   'every-oid-text': ofColumns('the OID of every column is that of text', describedAs(25)),
 }
 
-/** A fault of the values of some types. In text format it also hits the elements of an array. */
+/**
+ * Defines a mutant that changes values of the given types. In text format, it also changes array
+ * elements.
+ */
 export function ofValues(
   summary: string,
   kinds: readonly PgKind[],
@@ -225,7 +228,7 @@ export function ofValues(
     withCells(result, (cell, { oid, format }) => {
       const type = pgTypeOf(oid)
       if (!type || !kinds.includes(type.kind)) return cell
-      // The bytes of a text are the same in both formats.
+      // Strings have the same bytes in both formats.
       const isText = format === 0 || ['text', 'json'].includes(type.kind)
       if (type.isArray) return format === 0 && text ? elementsChanged(cell, text) : cell
       if (isText && text) return bytesOf(text(cell.toString()))
@@ -238,7 +241,7 @@ function bytesOf(text: string | Buffer | null): Cell {
   return typeof text === 'string' ? Buffer.from(text) : text
 }
 
-/** An array with each of its elements changed. One that cannot be read stays as it is. */
+/** Applies `change` to each array element. An unparsable array is left unchanged. */
 function elementsChanged(cell: Buffer, change: NonNullable<ValueChange['text']>): Buffer {
   const changed = (element: ArrayElement): ArrayElement => {
     if (element === null) return null
@@ -250,7 +253,7 @@ function elementsChanged(cell: Buffer, change: NonNullable<ValueChange['text']>)
   return elements ? Buffer.from(pgArrayText(elements.map(changed))) : cell
 }
 
-/** A fault of whole arrays in text format. */
+/** Defines a mutant that changes whole arrays in text format. */
 function ofArrays(summary: string, change: (text: string) => string | null): ProxyMutant {
   return ofResults(summary, (result) =>
     withCells(result, (cell, { oid, format }) =>
@@ -266,11 +269,11 @@ function inBrackets(elements: readonly ArrayElement[]): string {
   return `[${texts.join(', ')}]`
 }
 
-/** As if each element were a byte of a bitmap: the first one holds the first eight elements as bits, and so on. */
+/** Treats the elements as a bitmap: the first element holds the first eight values as bits, and so on. */
 function bitPacked(array: Buffer): Buffer {
   const values: number[] = []
   const end = array.length
-  // The dimensions, whether there are NULLs and the OID, then two numbers for each dimension.
+  // Skip the header: dimension count, NULL flag and element OID, then two numbers per dimension.
   const first = 12 + 8 * array.readInt32BE()
   for (let at = first; at < end; at += 4 + Math.max(array.readInt32BE(at), 0))
     values.push(array.readInt32BE(at) === 1 ? at + 4 : -1)
@@ -283,14 +286,14 @@ function bitPacked(array: Buffer): Buffer {
   })
 }
 
-/** A copy of the bytes in which something was written. */
+/** Copies the bytes and applies `write` to the copy. */
 function withPart(bytes: Buffer, write: (copy: Buffer) => unknown): Buffer {
   const copy = Buffer.from(bytes)
   write(copy)
   return copy
 }
 
-/** A fault of numbers without a fraction that PostgreSQL has no integer for. */
+/** Defines a mutant for integers that are sent as numeric because PostgreSQL has no integer type for them. */
 function ofIntegers(summary: string, change: (value: bigint) => bigint): ProxyMutant {
   return ofValues(summary, ['numeric'], {
     text: (text) => (/^-?\d+$/.test(text) ? String(change(BigInt(text))) : text),
@@ -304,7 +307,7 @@ function monthsAsDays(text: string): string {
   return months === 0 ? text : [`${days} days`, /\S*:\S*$/.exec(text)?.[0]].join(' ').trim()
 }
 
-/** Reorders the entries in DuckDB's text of a struct or a map, unless one does not begin as `entry` says. */
+/** Reorders the entries in DuckDB's text for a struct or map, if all of them match `entry`. */
 function withEntries(
   text: string,
   entry: RegExp,
@@ -330,7 +333,7 @@ export function topLevelParts(text: string): readonly string[] {
   return [...parts, text.slice(start)]
 }
 
-/** Another type, under which the values are sent unchanged. */
+/** Changes a column's declared type but not its values. */
 function describedAs(oid: number): (column: DescribedColumn) => DescribedColumn {
   return (column) => ({ ...column, oid, modifier: -1 })
 }

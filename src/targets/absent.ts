@@ -15,7 +15,10 @@ const SESSION: Session = {
   close: async () => undefined,
 }
 
-/** The target for `--reference none`. It answers nothing, and serves oracles that judge only the subject. */
+/**
+ * The target for `--reference none`, used with oracles that judge only the subject. It returns no
+ * outcomes.
+ */
 export const absentTarget: Target = {
   facts: FACTS,
   reset: async () => undefined,
@@ -41,7 +44,7 @@ export function isAbsent({ profile }: Pick<TargetFacts, 'profile'>): boolean {
 
 const AGREEMENT = { ofSides: 'both sides agree', ofOracles: 'every oracle agrees' }
 
-/** What is said of a case in which no oracle sees anything wrong. */
+/** The message for a case in which no oracle found a mismatch. */
 export function agreementText(reference: Pick<TargetFacts, 'profile'>): string {
   return isAbsent(reference) ? AGREEMENT.ofOracles : AGREEMENT.ofSides
 }

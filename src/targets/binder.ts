@@ -16,11 +16,14 @@ import { MessageWriter } from '../wire/server/message-writer.js'
 import { ProtocolError } from '../wire/server/protocol-error.js'
 import { withCopies } from './user-files.js'
 
-/** The flags and the type of a binary array, which stand behind the number of its dimensions. */
+/** Size of a binary array's flags and element type, which follow its dimension count. */
 const ARRAY_HEADER_BYTES = 8
 const DIMENSION_BYTES = 8
 
-/** Changes the elements of a binary array (array_send) and corrects their lengths. Undefined for other bytes. */
+/**
+ * Maps the elements of a binary array (array_send format) and updates their lengths. Returns
+ * undefined if the cell is not such an array.
+ */
 function mapBinaryArray(cell: string, change: (element: string) => string): string | undefined {
   const reader = new MessageReader(Buffer.from(cell, 'latin1'))
   const writer = new MessageWriter()
@@ -41,11 +44,17 @@ function mapBinaryArray(cell: string, change: (element: string) => string): stri
 
 export type SecretSource = (name: string) => string | undefined
 
-/** `${dir:x}` is `<directory>/<scope>/<x>`, which this process makes (`shared`) or the endpoint (`endpoint`). */
+/**
+ * `${dir:x}` resolves to `<directory>/<scope>/<x>`. This process (`shared`) or the endpoint
+ * (`endpoint`) creates it.
+ */
 export interface FilesDirectory {
   readonly kind: 'shared' | 'endpoint'
   readonly directory: string
-  /** Where a DuckDB that this program runs finds copies of the user's files; undefined for the endpoints of others. */
+  /**
+   * The folder with copies of the user's files, for a DuckDB that goldeneye runs. Undefined for
+   * external endpoints.
+   */
   readonly copies?: string
 }
 
@@ -54,21 +63,30 @@ export interface BinderOptions {
   readonly secrets?: SecretSource
 }
 
-/** Where a text is cut off, this many characters of a secret may remain there: so few can match by chance. */
+/**
+ * Truncated text may keep this many characters of a secret, because such a short match can be a
+ * coincidence.
+ */
 const SHOWN_OF_SECRET_MAX = 2
 
 const MACRO = /\b(?:macro|function|(?:from|import)\s+database)\b/i
 
-/** Binds a scope's placeholders, and puts them back into answers, which differ in names and must show no secret. */
+/**
+ * Replaces a scope's placeholders with real values in statements, and restores them in results.
+ * Results must not contain secrets, or names that differ between the sides.
+ */
 export class Binder {
   mayHaveMacros = false
   private readonly directories = new Set<string>()
   private readonly names: PlaceholderNames
-  /** Each bound text with its placeholder; the longest first, so that no text is replaced inside a longer one. */
+  /**
+   * Maps each bound value to its placeholder, longest first, so that no value is replaced inside a
+   * longer one.
+   */
   private bound: ReadonlyMap<string, string>
-  /** The secrets among the bound texts. All others contain the scope's name, for which one search is enough. */
+  /** The bound values that are secrets. All others contain the scope's name, so one search detects them. */
   private readonly secrets: string[] = []
-  /** The folder of copies, once a text has one of them. */
+  /** The folder of file copies. Set once a statement has used a copy. */
   private copies: string | undefined
 
   constructor(
@@ -93,7 +111,10 @@ export class Binder {
     })
   }
 
-  /** Replaces the user's files by copies. A promise only where there are some, to keep the order of statements. */
+  /**
+   * Replaces paths of the user's files with paths of copies. Without such paths it returns
+   * synchronously, which preserves statement order.
+   */
   withCopies(sql: string): string | Promise<string> {
     const { copies } = this.options.files
     const paths = copies === undefined ? [] : readPaths(sql)
@@ -102,7 +123,7 @@ export class Binder {
     return withCopies(sql, paths, copies)
   }
 
-  /** Replaces bound texts with their placeholders, and the paths of copies with those of the files themselves. */
+  /** Replaces bound values with their placeholders, and paths of copies with the original paths. */
   redact(said: string): string {
     const text = this.copies === undefined ? said : said.replaceAll(this.copies, '')
     if (!text.includes(this.schema) && !this.secrets.some((secret) => text.includes(secret))) {
@@ -117,7 +138,7 @@ export class Binder {
     return clean
   }
 
-  /** The same for a message, which may quote a part of the statement: `LINE 1: ...TOKEN 'abc...`. */
+  /** Redacts a message, which may quote a truncated statement: `LINE 1: ...TOKEN 'abc...`. */
   private redactMessage(text: string): string {
     const whole = this.redact(text)
     return this.secrets.reduce((left, secret) => withoutCutSecret(left, secret), whole)
@@ -150,14 +171,17 @@ export class Binder {
     return { ...outcome, rows }
   }
 
-  /** In a binary array the length of each element stands before it, and has to change with it. */
+  /** In a binary array, each element has a length prefix that must change with the element. */
   private redactCell(cell: string, isBinary: boolean): string {
     const clean = this.redact(cell)
     if (!isBinary || clean === cell) return clean
     return mapBinaryArray(cell, (element) => this.redact(element)) ?? clean
   }
 
-  /** The bytes that show a protocol violation may be cut off inside a secret, so its beginning is removed, too. */
+  /**
+   * The hex dump of a protocol violation may end inside a secret, so a trailing prefix of a secret
+   * is removed, too.
+   */
   private redactHex(hex: string): string {
     let clean = hex
     for (const [said, placeholder] of this.bound)
@@ -172,7 +196,7 @@ export class Binder {
 
   private remember(replacement: string, placeholder: Placeholder): void {
     if (replacement === '' || this.bound.has(replacement)) return
-    // An endpoint repeats the value of a literal, not always the literal.
+    // An endpoint may echo a literal's value instead of its source text.
     const text = placeholderText(placeholder)
     const forms =
       placeholder.kind === 'secret' ? formsOf(replacement, text) : [[replacement, text] as const]
@@ -181,7 +205,7 @@ export class Binder {
     this.bound = new Map(all.sort(([a], [b]) => b.length - a.length))
   }
 
-  /** The folder of all directories that this binder made; undefined where it made none. */
+  /** The parent folder of all directories that this binder created, or undefined if it created none. */
   get madeFolder(): string | undefined {
     if (this.directories.size === 0) return undefined
     return join(resolve(this.options.files.directory), this.schema)
@@ -207,7 +231,7 @@ function hexOf(text: string): string {
   return Buffer.from(text, 'utf8').toString('hex')
 }
 
-/** A secret as it stands between quotes, what it means there, and its bytes, each with what replaces it. */
+/** The forms in which a secret can appear (as written, unquoted, decoded, hex), each with its replacement. */
 function formsOf(secret: string, placeholder: string): readonly (readonly [string, string])[] {
   const values = [`'${secret}'`, `E'${secret}'`].map(stringValue)
   const forms = new Set([secret, secret.replaceAll(/^'+|'+$/g, ''), ...values, decoded(secret)])
@@ -216,7 +240,7 @@ function formsOf(secret: string, placeholder: string): readonly (readonly [strin
   return [...texts, ...texts.map(([form]) => [hexOf(form), hexOf(placeholder)] as const)]
 }
 
-/** A password that is written as in a URL. */
+/** Decodes a percent-encoded password. */
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text)
@@ -225,15 +249,15 @@ function decoded(text: string): string {
   }
 }
 
-/** A secret that is a number or hardly longer than a letter is replaced only where it stands alone in a text. */
+/** A numeric or very short secret is replaced only if it appears as a whole word. */
 function replaceSecret(text: string, secret: string, placeholder: string): string {
   if (!isOrdinary(secret)) return text.replaceAll(secret, placeholder)
-  // A cell of this value is a value like others.
+  // A cell that equals such a secret is ordinary data.
   if (text === secret && !/\p{L}{2}/u.test(secret)) return text
   return text.replaceAll(new RegExp(wholeWord(secret), 'gu'), () => placeholder)
 }
 
-/** Removes what is left of a secret where a message cuts off the statement that it quotes. */
+/** Removes the fragments of a secret that remain when a message truncates the statement it quotes. */
 function withoutCutSecret(message: string, secret: string): string {
   if (isOrdinary(secret) || !message.includes(CUT)) return message
   const parts = message.split(CUT)
@@ -249,7 +273,10 @@ function withoutCutSecret(message: string, secret: string): string {
 
 const CUT = '...'
 
-/** The length of the longest end of `left` with which `right` begins; 0 if it is too short to tell anything. */
+/**
+ * The length of the longest suffix of `left` that is a prefix of `right`, or 0 if it is short
+ * enough to be a coincidence.
+ */
 function overlap(left: string, right: string): number {
   for (let length = Math.min(left.length, right.length); length > SHOWN_OF_SECRET_MAX; length -= 1)
     if (right.startsWith(left.slice(-length))) return length

@@ -2,31 +2,32 @@ import type { Row } from '../model/outcome.js'
 import { quoteString } from '../sql/identifiers.js'
 import type { StoredColumn } from './row-text.js'
 
-/** An object of the catalog with everything that defines it in one text. */
+/** A catalog object, with its whole definition as one string. */
 export interface CatalogEntry {
   readonly kind: string
   readonly database: string
   readonly schema: string
   readonly name: string
   readonly definition: string
-  /** Only for the kind `columns` that belongs to a table. */
+  /** Set only for the `columns` entry of a table. */
   readonly columns?: readonly StoredColumn[]
 }
 
-/** Separates the parts of a definition that are put together here. */
+/** Separates the fields of a definition that is assembled on the client. */
 const SEPARATOR = '\u001f'
 
-/** The SQL condition for the rows of a catalog function that belong to a scope: its schemas and its databases. */
+/** A SQL condition that selects the catalog rows of a scope's schemas and databases. */
 function inScope(schema: string): string {
   const prefix = quoteString(`${schema}_`)
   return `(schema_name = ${quoteString(schema)} OR starts_with(schema_name, ${prefix}) OR starts_with(database_name, ${prefix}))`
 }
 
 /**
- * One query for every object that a plan made in its scope, by DuckDB's catalog functions: kind, database, schema, name
- * and definition. No oids, no paths, no estimates, and no DEFAULT NULL, which DuckLake gives every column; views by their
- * text, because their columns are bound lazily. A table has a row for each column and constraint: to put them together
- * here costs a third of what DuckDB needs to plan it.
+ * Builds one query over DuckDB's catalog functions that lists every object in a scope: kind,
+ * database, schema, name and definition. It omits OIDs, paths, estimates, and the DEFAULT NULL that
+ * DuckLake gives every column. Views are listed by their SQL text, because their columns are bound
+ * lazily. A table gets one row per column and constraint: joining those on the client takes a third
+ * of the time that DuckDB needs to plan the aggregation.
  */
 export function catalogQuery(schema: string): string {
   const where = `WHERE ${inScope(schema)}`
@@ -69,7 +70,10 @@ SELECT 'type', database_name, schema_name, type_name, concat_ws(' ', logical_typ
 FROM duckdb_types() ${where} AND NOT internal`
 }
 
-/** duckdb_functions() takes longer than the rest of the catalog, so macros are read only where there may be some. */
+/**
+ * duckdb_functions() is slower than the rest of the catalog, so macros are read only if the case
+ * may have created one.
+ */
 export function macroQuery(schema: string): string {
   return `
 UNION ALL
@@ -106,7 +110,7 @@ function catalogEntry([kind, database, schema, name, definition]: Row): CatalogE
 
 type Definition = Pick<CatalogEntry, 'definition' | 'columns'>
 
-/** The kinds of objects that have several rows, and how their sorted definitions become one. */
+/** For each object kind that has several rows: how to merge the sorted definitions into one. */
 const TOGETHER: Readonly<Record<string, (parts: readonly string[]) => Definition>> = {
   columns: (parts) => {
     const columns = parts.map((part) => {

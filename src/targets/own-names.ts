@@ -5,7 +5,7 @@ const MINUTE_MS = 60_000
 /** Minutes since 1970 in base 36: enough until 2084. */
 const MADE_DIGITS = 5
 
-/** The parts of a scope's name: when it was made, by which run, and its number within that run. */
+/** The parts of a scope's name: its creation time, its run, and its number within that run. */
 export interface ScopeParts {
   readonly madeMs: number
   /** Six hexadecimal digits. */
@@ -13,16 +13,19 @@ export interface ScopeParts {
   readonly count: number
 }
 
-/** A name on an endpoint that goldeneye has made. */
+/** A parsed name of an object that goldeneye created on an endpoint. */
 export interface OwnName {
-  /** The scope that the name belongs to: the name itself, or what stands before a further `_`. */
+  /** The scope that the name belongs to: the name without any trailing `_suffix`. */
   readonly scope: string
-  /** To the minute; undefined in the names of earlier versions. */
+  /** Creation time, rounded down to the minute. Undefined for names from earlier versions. */
   readonly madeMs: number | undefined
   readonly run: string | undefined
 }
 
-/** `goldeneye_htkxx_3fa9b2_c12`: when a scope was made, and by which run. PostgreSQL cuts names after 63 bytes. */
+/**
+ * Builds a name such as `goldeneye_htkxx_3fa9b2_c12`. It is short because PostgreSQL truncates
+ * names at 63 bytes.
+ */
 export function scopeName({ madeMs, run, count }: ScopeParts): string {
   const made = Math.floor(madeMs / MINUTE_MS)
     .toString(36)
@@ -30,16 +33,19 @@ export function scopeName({ madeMs, run, count }: ScopeParts): string {
   return `${OWN_PREFIX}${made}_${run}_c${count}`
 }
 
-/** Another name for a scope on a server that the other side of a run may reach, too, by another protocol. */
+/**
+ * Gives a scope a distinct name, for a server that the run's other side may also reach over a
+ * different protocol.
+ */
 export function besideOthers<S extends { readonly schema: string }>(scope: S): S {
   return { ...scope, schema: scope.schema.replace(/_c(?=\d+$)/, '_q') }
 }
 
 const CURRENT = /^(goldeneye_([0-9a-z]{5})_([0-9a-f]{6})_[cq]\d+)(?:_.+)?$/
-/** Names without a time: scopes and probes of earlier versions, and the schema of an exported script. */
+/** Names without a timestamp: scopes and probes of earlier versions, and the schema of an exported script. */
 const WITHOUT_TIME = /^(goldeneye_(?:[0-9a-f]{6}_c|probe_|script_)\d+)(?:_.+)?$/
 
-/** Reads a name; undefined for one that goldeneye does not make, even if it has the prefix. */
+/** Parses a name. Returns undefined if goldeneye would not generate it, even if it has the prefix. */
 export function readOwnName(name: string): OwnName | undefined {
   const [, scope, made, run] = CURRENT.exec(name) ?? []
   if (scope !== undefined && made !== undefined) {

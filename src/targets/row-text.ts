@@ -3,16 +3,22 @@ import { anyDuckType, type DuckType } from '../types/duck-type.js'
 
 export interface StoredColumn {
   readonly name: string
-  /** As DuckDB writes it. */
+  /** The type name as DuckDB prints it. */
   readonly type: string
 }
 
-/** Control characters that stand for NULL, between values and between the parts of a value. Data hardly ever has them. */
+/**
+ * Control characters for NULL, the column separator and the separator within nested values. Data
+ * rarely contains them.
+ */
 const NULL = 'chr(30)'
 const BETWEEN_COLUMNS = 'chr(29)'
 const BETWEEN_PARTS = 'chr(31)'
 
-/** A nested value is made of its parts, because DuckDB quotes texts within one by rules that change with versions. */
+/**
+ * Builds a SQL expression that serializes a row. Nested values are serialized part by part, because
+ * DuckDB's quoting of nested strings varies by version.
+ */
 export function rowText(table: string, columns: readonly StoredColumn[]): string {
   const texts = columns.map(({ name, type }) =>
     textOf(`${table}.${quoteIdentifier(name)}`, anyDuckType(type), 1),
@@ -20,7 +26,7 @@ export function rowText(table: string, columns: readonly StoredColumn[]): string
   return `concat_ws(${BETWEEN_COLUMNS}, ${texts.join(', ')})`
 }
 
-/** `depth` numbers the variables, so that a list within a list has another one. */
+/** `depth` numbers the loop variables, so that nested lists use different ones. */
 function textOf(value: string, type: DuckType, depth: number): string {
   switch (type.id) {
     case 'DECIMAL':
@@ -56,7 +62,7 @@ function textOf(value: string, type: DuckType, depth: number): string {
 function listText(list: string, textOfItem: (item: string) => string, depth: number): string {
   const item = `goldeneye_${depth}`
   const texts = `[${textOfItem(item)} FOR ${item} IN ${list}]`
-  // An empty list and a list of one empty text differ by their length.
+  // The length distinguishes an empty list from a list of one empty string.
   return unlessNull(
     list,
     joined([`len(${list})::VARCHAR`, `array_to_string(${texts}, ${BETWEEN_PARTS})`]),

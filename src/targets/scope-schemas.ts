@@ -3,12 +3,13 @@ import { isSuccess, type Outcome } from '../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import { firstCell } from './first-cell.js'
 
-/** What an endpoint answers where the schema exists, or another client creates it just now. */
+/** The error classes that mean the schema exists, or another client is creating it. */
 const TAKEN: readonly ErrorClass[] = ['catalog', 'constraint', 'transaction']
 
 /**
- * Creates the schemas of scopes on a server. A CREATE SCHEMA may have been committed although its answer was lost, or although a
- * cluster that changed its leader answered with an error. Only the retry after such an answer accepts an existing schema.
+ * Creates scope schemas on a server. A CREATE SCHEMA may have committed even though its response
+ * was lost, or was an error during a leader change. Only a retry after such a response accepts an
+ * existing schema.
  */
 export class ScopeSchemas {
   private readonly mayExist = new Set<string>()
@@ -23,7 +24,10 @@ export class ScopeSchemas {
     return outcome
   }
 
-  /** DuckDB's name for the database that has this schema. A server may rewrite `current_database()`, so the catalog is asked. */
+  /**
+   * Finds the database that contains this schema. Queries the catalog, because a server may rewrite
+   * `current_database()`.
+   */
   async databaseOf(schema: string, node: string, send: (sql: string) => Promise<Outcome>) {
     if (this.databases.has(node)) return this.databases.get(node)
     const found = await send(

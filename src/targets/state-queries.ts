@@ -8,8 +8,9 @@ import { rowText, type StoredColumn } from './row-text.js'
 type StoredTable = CatalogEntry & { readonly columns: readonly StoredColumn[] }
 
 /**
- * For each table its rows and the sum of their MD5. hash() does not tell 0 from -0, or 1 month from 30 days. A row may hold the name
- * of the scope, which is another one in each run.
+ * Builds a query for each table's row count and the sum of its rows' MD5 hashes. It avoids hash(),
+ * which treats 0 and -0, or 1 month and 30 days, as equal. The scope's name is masked in rows,
+ * because it differs between runs.
  */
 function contentsQuery(scope: string, tables: readonly StoredTable[]): string {
   return tables
@@ -22,16 +23,19 @@ FROM (SELECT replace(${rowText('goldeneye_row', columns)}, ${quoteString(scope)}
     .join('\nUNION ALL\n')
 }
 
-/** Runs one statement of this program's own; what the endpoint says is the outcome. */
+/** Runs one of goldeneye's internal statements and returns its outcome. */
 export type RunQuery = (sql: string) => Promise<Outcome>
 
 export interface StateScope {
   readonly schema: string
-  /** Whether a statement of the plan may have made a macro; the same for the reference and the subject. */
+  /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
 }
 
-/** The state of a scope on one node, by two queries. Each begins with SELECT, because a server may look at nothing else. */
+/**
+ * Reads a scope's state on one node with two queries. Both start with SELECT, because a server may
+ * classify a statement by its first word.
+ */
 export async function readState(
   node: string,
   { schema, mayHaveMacros }: StateScope,
@@ -39,7 +43,7 @@ export async function readState(
 ): Promise<StateReport | StateUnavailable> {
   const catalog = await run(catalogQuery(schema) + (mayHaveMacros ? macroQuery(schema) : ''))
   if (catalog.kind !== 'rows') return unavailable(node, 'the catalog could not be read', catalog)
-  // Older DuckLake clients list their catalog database, which holds paths and times.
+  // Older DuckLake clients list their catalog database, which contains paths and timestamps.
   const all = catalogEntries(asTexts(catalog)).filter(
     ({ database }) => !database.startsWith('__ducklake_metadata_'),
   )
@@ -54,7 +58,7 @@ export async function readState(
   const rows = contents.rows.map(([index, count, digest]) => ({
     ...(tables[Number(index)] as CatalogEntry),
     kind: 'rows',
-    // Some endpoints send an empty text as NULL.
+    // Some endpoints send an empty string as NULL.
     definition: `${count} rows ${digest ?? ''}`,
   }))
   return report(node, schema, entries, rows)
@@ -81,7 +85,10 @@ async function readContents(
   return run(contentsQuery(scope, unqualified))
 }
 
-/** They follow from the view's text, and a node knows them only once the view was used. */
+/**
+ * Drops the columns of views. They follow from the view's SQL, and a node knows them only after the
+ * view was used.
+ */
 function withoutViewColumns(
   entries: readonly CatalogEntry[],
   tables: readonly CatalogEntry[],
@@ -101,7 +108,7 @@ function report(
   contents: readonly CatalogEntry[],
 ): StateReport {
   const objects = new Map<string, string>()
-  // The text of a view or an index names the schema, which is another one in each run.
+  // The SQL of a view or index contains the schema name, which differs between runs.
   for (const entry of [...entries, ...contents].sort(byKindAndName))
     objects.set(objectKey(schema, entry), entry.definition.replaceAll(schema, '${schema}'))
   return { node, kind: 'state', objects }
@@ -112,7 +119,10 @@ function byKindAndName(a: CatalogEntry, b: CatalogEntry): number {
   return (left as string) < (right as string) ? -1 : left === right ? 0 : 1
 }
 
-/** `table:${schema}.t`: with placeholders and without the main database, so that keys are the same everywhere. */
+/**
+ * Builds a key such as `table:${schema}.t`. It uses placeholders and omits the main database, so
+ * that it is the same on every target.
+ */
 function objectKey(scope: string, { kind, database, schema, name }: CatalogEntry): string {
   const db = database.startsWith(`${scope}_`) ? `\${db:${database.slice(scope.length + 1)}}` : ''
   const inSchema = schema.startsWith(`${scope}_`)
@@ -135,7 +145,7 @@ function whyOf(outcome: Outcome): string {
   return outcome.kind === 'unknown' ? outcome.detail : 'no result set came'
 }
 
-/** All columns are texts, whatever types the endpoint gives them. */
+/** Decodes every cell as text, whatever type the endpoint declares. */
 function asTexts({ columns, rows }: Rows): Rows['rows'] {
   return rows.map((row) =>
     columns.map(({ type }, at) => (row[at] ? sentText(row[at], type) : (row[at] ?? null))),

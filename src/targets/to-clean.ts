@@ -1,11 +1,14 @@
 import { readOwnName } from './own-names.js'
 import type { RunState } from './processes/run-marks.js'
 
-/** Whether a name that was found is dropped, and why, as the end of a sentence that begins with the name. */
+/**
+ * Whether to drop a leftover object, and why. `because` completes a sentence that starts with the
+ * object's name.
+ */
 export interface CleanupDecision {
   readonly goes: boolean
   readonly because: string
-  /** Undefined where the name does not contain its time. */
+  /** Undefined if the name has no timestamp. */
   readonly ageMs: number | undefined
   /** Kept only because its run is not known on this machine. It would be dropped if the user gave a minimum age. */
   readonly isAbandonable?: boolean
@@ -13,12 +16,18 @@ export interface CleanupDecision {
 
 export interface CleaningRules {
   readonly nowMs: number
-  /** For names of runs that this machine does not know. Undefined: none is dropped; 0: all are. */
+  /**
+   * The minimum age for dropping objects of runs that this machine does not know. Undefined drops
+   * none, and 0 drops all.
+   */
   readonly olderThanMs: number | undefined
   readonly runNamed: (run: string) => RunState
 }
 
-/** What ended runs of this machine left is dropped. Of runs elsewhere only the user can say whether they ended. */
+/**
+ * Drops the leftovers of runs that ended on this machine. For runs elsewhere, only the user knows
+ * whether they have ended.
+ */
 export function fateOf(
   name: string,
   { nowMs, olderThanMs, runNamed }: CleaningRules,

@@ -1,26 +1,30 @@
-/** Milliseconds that a target may be unusable before it counts as lost. A supervisor needs a few seconds. */
+/**
+ * How long a target may be unusable before it counts as lost. A supervisor needs a few seconds to
+ * restart it.
+ */
 export const AWAY_MS_MAX = 30_000
 const PAUSE_MS = 500
 
 /**
- * `doubt`: only a target that is down needs a restart. The others follow a statement without an answer: it `fails` just now, or it
- * `stays` unusable for too long.
+ * Why a restart is considered. `doubt`: restart only if the target is down. The other two follow a
+ * statement that got no response: the target has just failed (`fails`), or has been unusable for
+ * too long (`stays`).
  */
 export type Trouble = 'doubt' | 'fails' | 'stays'
 
-/** How to wait for a target that cannot be used. */
+/** How to wait for an unusable target. */
 export interface Patience {
   readonly nowMs: () => number
   readonly pause: (ms: number) => Promise<void>
-  /** Restarts the target if this trouble needs that, and says whether it did. */
+  /** Restarts the target if the problem requires it. Returns whether it restarted. */
   readonly restart?: (trouble: Trouble) => Promise<boolean>
-  /** Replaces AWAY_MS_MAX. */
+  /** Overrides AWAY_MS_MAX. */
   readonly awayMsMax?: number
 }
 
 /**
- * Repeats an attempt until the target is back, with at most one restart. Throws the last error when the patience has ended.
- * `onFailure` throws to end it earlier.
+ * Retries until the target is back, restarting it at most once. Throws the last error on timeout.
+ * `onFailure` can throw to give up earlier.
  */
 export async function untilBack<T>(
   attempt: () => Promise<T>,

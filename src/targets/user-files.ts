@@ -7,12 +7,15 @@ import { whyNotWritten } from '../model/not-written.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import type { ReadPath } from '../sql/read-paths.js'
 
-/** Where the targets of a run, whose folder this is, have copies of the user's files. */
+/** The folder for copies of the user's files, inside a run's directory. */
 export function copiesIn(directory: string): string {
   return resolve(directory, 'copies')
 }
 
-/** Puts copies of the user's files into a statement, so that nothing reaches the files. Throws UsageError. */
+/**
+ * Rewrites a statement to use copies of the user's files, so that the originals are never touched.
+ * Throws UsageError.
+ */
 export async function withCopies(
   sql: string,
   paths: readonly ReadPath[],
@@ -33,14 +36,17 @@ export async function withCopies(
   return text + sql.slice(from)
 }
 
-/** Below the folder stands the whole path, so that it can be read off the path of the copy. */
+/**
+ * Mirrors the whole absolute path under the folder, so that the original path can be recovered from
+ * the copy's.
+ */
 function copyOf(path: string, folder: string): string {
   return join(folder, relative(parse(path).root, path))
 }
 
 const PATTERN = /[*?[]/
 
-/** The files that a path names, which may be a pattern as DuckDB knows them. */
+/** Lists the files that match a path, which may be a DuckDB glob pattern. */
 async function matching(path: string): Promise<readonly string[]> {
   const { root } = parse(path)
   let found: readonly string[] = [root]
@@ -70,7 +76,7 @@ async function within(folder: string, pattern: string): Promise<readonly string[
   return names.filter((name) => fits.test(name)).map((name) => join(folder, name))
 }
 
-/** Both sides of a run may ask for the same copy at once. */
+/** Copies in progress. Both sides of a run may request the same copy concurrently. */
 const copying = new Map<string, Promise<void>>()
 
 async function keepCopy(file: string, copy: string): Promise<void> {
@@ -79,7 +85,10 @@ async function keepCopy(file: string, copy: string): Promise<void> {
   await running
 }
 
-/** A copy is as old as its original, so that a change of either shows. */
+/**
+ * Updates a copy if it is stale. The copy gets the original's modification time, so that a change
+ * to either is detected.
+ */
 async function refresh(file: string, copy: string): Promise<void> {
   const [original, present] = await Promise.all([stat(file), stat(copy).catch(() => undefined)])
   const isSame = present?.size === original.size && Math.abs(present.mtimeMs - original.mtimeMs) < 1
@@ -87,7 +96,7 @@ async function refresh(file: string, copy: string): Promise<void> {
   const making = join(dirname(copy), `.${basename(copy)}.${process.pid}`)
   try {
     await mkdir(dirname(copy), { recursive: true })
-    // Without taking room, where the file system can share the blocks of two files.
+    // Clone the file if the file system supports it, which takes no extra space.
     await copyFile(file, making, constants.COPYFILE_FICLONE)
     await chmod(making, 0o444)
     await utimes(making, original.atimeMs / 1000, original.mtimeMs / 1000)

@@ -11,14 +11,17 @@ import {
 import { ofRequests, type ProxyMutant } from './fault.js'
 import type { ClientRequest, ProxiedConnection } from './requests.js'
 
-/** The command tag of a successful statement, for one that the server did not execute. */
+/** Fakes the success tag of a statement that the server did not execute. */
 export function tagFor(sql: string): string {
   const kind = statementKind(sql)
   if (kind === 'INSERT') return `INSERT 0 ${insertedRows(sql).length}`
   return kind === 'UPDATE' || kind === 'DELETE' ? `${kind} 1` : kind
 }
 
-/** What a server would send for the rest of a request if all of it succeeded. `said` is what it has sent so far. */
+/**
+ * Fakes successful responses for the rest of a request. `alreadySent` is what the server has
+ * returned so far.
+ */
 export function successOf(
   { frames, statements, isSimple }: ClientRequest,
   said: readonly WireMessage[],
@@ -30,7 +33,7 @@ export function successOf(
   return frames.slice(answered).flatMap((frame) => wordFor(frame, tags))
 }
 
-/** The answer to one message. An Execute takes the next of `tags`. */
+/** Fakes the response to one message. An Execute consumes the next of `tags`. */
 function wordFor({ type, body }: WireMessage, tags: WireMessage[]): readonly WireMessage[] {
   switch (type) {
     case 'P':
@@ -50,7 +53,10 @@ function wordFor({ type, body }: WireMessage, tags: WireMessage[]): readonly Wir
 
 const STATEMENT = 'S'.charCodeAt(0)
 
-/** Acknowledges some statements and does not execute them. `before`: how many the transaction had, with BEGIN. */
+/**
+ * Defines a mutant that acknowledges some statements without executing them. `before` counts the
+ * transaction's earlier statements, including BEGIN.
+ */
 export function ofLost(
   summary: string,
   isLost: (sql: string, talk: ProxiedConnection, before: number) => boolean,

@@ -8,33 +8,42 @@ import { type ProxiedConnection, type RequestedStatement, RequestReader } from '
 
 const MESSAGE_BYTES_MAX = 256 << 20
 
-/** In place of the protocol version: requests for TLS or GSSAPI, which are refused, and a cancel request. */
+/**
+ * Codes that replace the protocol version: requests for TLS or GSSAPI, which the proxy declines,
+ * and a cancel request.
+ */
 const OFFERS: ReadonlySet<number> = new Set([80877103, 80877104])
 const CANCEL = 80877102
 
-/** The connection is closed, so that nobody waits for an answer any more. */
+/** Aborts a pending request because the connection has closed. */
 class Gone extends Error {
   override readonly name = 'Gone'
 }
 
-/** A request to the server whose answer is not complete. */
+/** A request to the server whose response is incomplete. */
 interface Waiting {
   readonly frames: WireMessage[]
-  /** How many messages of the client are not answered; infinite where ReadyForQuery ends the answer. */
+  /**
+   * The number of client messages without a response yet. Infinity if the response ends with
+   * ReadyForQuery.
+   */
   owed: number
   readonly resolve: (frames: readonly WireMessage[]) => void
   readonly reject: (error: Error) => void
 }
 
 export interface ConversationOptions {
-  /** Opens a connection to the real server, on which the client's start-up message can be sent. */
+  /** Opens a connection to the real server, ready for the client's startup message. */
   readonly connect: (isCancel: boolean) => Promise<Socket>
   readonly fault: ReturnType<Fault>
-  /** By the key with which a session is cancelled: what notes a cancel request. */
+  /** Callbacks that record a cancel request, by the session's cancel key. */
   readonly cancelled: Map<string, () => void>
 }
 
-/** A client's connection through a faulty server, whose fault answers the requests. It owns both sockets. */
+/**
+ * One client connection through the proxy. The fault's interceptor handles each request. Owns both
+ * sockets.
+ */
 export class Conversation implements ProxiedConnection {
   status: TransactionStatus = 'I'
   done: readonly RequestedStatement[] = []
@@ -46,13 +55,13 @@ export class Conversation implements ProxiedConnection {
   private intercept: Interceptor | undefined
   private held: WireMessage[] = []
   private waiting: Waiting | undefined
-  /** The statements from a COPY on for whose data the server waits. */
+  /** While the server waits for COPY data: that COPY and the statements after it. */
   private copying: readonly RequestedStatement[] | undefined
-  /** With which the client can cancel what runs here. */
+  /** The session's cancel key. */
   private key: string | undefined
   private isCancelledIdle = false
   private isBusy = false
-  /** After an error, the server answers nothing before a Sync. */
+  /** Set after an error, when the server ignores everything until a Sync. */
   private isSkipped = false
 
   constructor(
@@ -104,7 +113,7 @@ export class Conversation implements ProxiedConnection {
     if (this.isBusy) return
     this.isBusy = true
     this.readRequests()
-      .catch(() => this.end()) // What cannot be understood ends the connection, as it does in a server.
+      .catch(() => this.end()) // Like a server, close the connection on malformed input.
       .finally(() => {
         this.isBusy = false
       })
@@ -119,7 +128,7 @@ export class Conversation implements ProxiedConnection {
     return this.fromClient.nextMessage(MESSAGE_BYTES_MAX)
   }
 
-  /** Passes the start-up packet on to the server. True if ordinary messages follow. */
+  /** Forwards the startup packet to the server. Returns true if regular messages follow. */
   private async startUp(): Promise<boolean> {
     const packet = this.fromClient.nextStartup()
     if (!packet) return false
@@ -174,7 +183,7 @@ export class Conversation implements ProxiedConnection {
     this.sendToClient(answer)
   }
 
-  /** What the server sends answers the current request. Without one it is passed on to the client. */
+  /** Collects server messages for the pending request, or forwards them to the client if there is none. */
   private receiveFromServer(bytes: Buffer): void {
     this.fromServer.push(bytes)
     const unasked: WireMessage[] = []
@@ -186,7 +195,7 @@ export class Conversation implements ProxiedConnection {
       else unasked.push(frame)
       frame = this.fromServer.nextMessage(MESSAGE_BYTES_MAX)
     }
-    // Without its data, a COPY has only failed.
+    // An error while the server waits for data ends the COPY.
     if (unasked.some(({ type }) => type === 'E')) this.copying = undefined
     this.sendToClient(unasked)
   }

@@ -1,29 +1,35 @@
 import type { WireMessage } from '../../wire/server/frame-reader.js'
 import type { ClientRequest, ProxiedConnection } from './requests.js'
 
-/** Answers one request of a client instead of the server. */
+/** Handles one client request in place of the server. */
 export type Interceptor = (
   asked: ClientRequest,
   talk: ProxiedConnection,
 ) => Promise<readonly WireMessage[]>
 
-/** What a fault knows of its server. */
+/** What a fault knows about its server. */
 export interface FaultyServer {
   readonly isStandby: () => boolean
 }
 
-/** Called once for each server, and what it gives for each connection, before the client is let in. */
+/**
+ * Called once per server. The function that it returns is called for each connection, before the
+ * client logs in.
+ */
 export type Fault = (server: FaultyServer) => () => Interceptor | Promise<Interceptor>
 
 export interface ProxyMutant {
-  /** What is wrong, for `goldeneye list mutants`. */
+  /** Describes the bug, for `goldeneye list mutants`. */
   readonly summary: string
   readonly fault: Fault
 }
 
 export const pass: Interceptor = (asked, talk) => talk.exchange(asked.frames)
 
-/** A fault with statements of its own around a request. Not before a Flush: they would end the client's portals. */
+/**
+ * Defines a mutant that may send its own statements around a request. Requests that end in Flush
+ * pass through, because extra statements would close the client's portals.
+ */
 export function ofRequests(
   summary: string,
   fault: (server: FaultyServer) => () => Interceptor,

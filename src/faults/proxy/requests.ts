@@ -5,7 +5,7 @@ import type { WireMessage } from '../../wire/server/frame-reader.js'
 import { readFrontendMessage } from '../../wire/server/frontend-message.js'
 import type { DescribedColumn } from '../../wire/server/messages.js'
 
-/** A prepared statement of a client. The name of an unnamed one is empty. */
+/** A client's prepared statement. The unnamed statement has an empty name. */
 export interface Prepared {
   readonly name: string
   readonly sql: string
@@ -17,7 +17,7 @@ export interface BoundPortal {
   readonly statement: Prepared
   readonly parameters: readonly (Buffer | null)[]
   readonly formats: readonly number[]
-  /** As a description of the portal tells them. */
+  /** The columns from the portal's description, if the client requested one. */
   columns: readonly DescribedColumn[] | undefined
   pages: number
 }
@@ -28,23 +28,26 @@ export interface RequestedStatement {
   readonly portal?: BoundPortal | undefined
 }
 
-/** What a client sends before it waits: a simple query, messages up to a Sync or a Flush, or the data of a COPY. */
+/**
+ * Everything a client sends before it waits: a simple query, messages up to a Sync or Flush, or
+ * COPY data.
+ */
 export interface ClientRequest {
   readonly frames: readonly WireMessage[]
   readonly isSimple: boolean
-  /** Whether it ends with a Flush, so that the client may go on with the same portals. */
+  /** Whether the request ends with a Flush, so the client may keep using its portals. */
   readonly isFlushed: boolean
   readonly statements: readonly RequestedStatement[]
-  /** What the client wants to have described, in order. */
+  /** The targets of the request's Describe messages, in order. */
   readonly described: readonly (Prepared | BoundPortal | undefined)[]
 }
 
-/** Reads the requests of one connection, whose prepared statements and portals it knows by name. */
+/** Parses one connection's requests, and tracks its prepared statements and portals by name. */
 export class RequestReader {
   private readonly statements = new Map<string, Prepared>()
   private readonly portals = new Map<string, BoundPortal>()
 
-  /** `left` are statements of the request before, which ended in the middle of a COPY. */
+  /** `left` holds the remaining statements of the previous request, if it stopped in the middle of a COPY. */
   read(frames: readonly WireMessage[], left: readonly RequestedStatement[]): ClientRequest {
     const statements = [...left]
     const described: (Prepared | BoundPortal | undefined)[] = []
@@ -72,12 +75,12 @@ export class RequestReader {
   }
 }
 
-/** The only statement of a request; undefined where there are several or none. */
+/** The request's statement if it has exactly one, otherwise undefined. */
 export function onlyStatement({ statements }: ClientRequest): string | undefined {
   return statements.length === 1 ? statements[0]?.sql : undefined
 }
 
-/** How a request begins or ends a transaction; undefined unless it consists of one such statement. */
+/** Returns BEGIN, COMMIT or ROLLBACK if the request consists of just that statement. */
 export function verbOf(asked: ClientRequest): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
   const kind = statementKind(onlyStatement(asked) ?? '')
   return kind === 'BEGIN' || kind === 'COMMIT' || kind === 'ROLLBACK' ? kind : undefined
@@ -88,14 +91,14 @@ export interface ProxiedConnection {
   readonly status: TransactionStatus
   /** The statements that have succeeded in the client's transaction so far, without BEGIN. */
   readonly done: readonly RequestedStatement[]
-  /** Set to keep the connection to the server when the client has left. */
+  /** Set this to keep the server connection open after the client disconnects. */
   outlivesClient: boolean
-  /** Sends messages that end as a request does, and gives the whole answer of the server. */
+  /** Sends the messages of a complete request and returns the server's whole response. */
   exchange(frames: readonly WireMessage[]): Promise<readonly WireMessage[]>
-  /** Sends a statement of the fault itself. The client does not notice it. */
+  /** Sends the fault's own statement, which the client does not see. */
   ask(sql: string): Promise<readonly WireMessage[]>
-  /** Whether a cancel request has found nothing running since this was asked last. */
+  /** Whether a cancel request arrived while the session was idle, since the last call. */
   wasCancelledIdle(): boolean
-  /** Closes the client's connection without an answer. It throws, so that the request ends there. */
+  /** Closes the client's connection without a response. Throws to abort the request. */
   hangUp(): never
 }

@@ -14,13 +14,13 @@ import {
 import { ofAnswers, type ProxyMutant } from './fault.js'
 import type { BoundPortal, ClientRequest } from './requests.js'
 
-/** What a server answers to one statement, or to one page of it. */
+/** The server's result for one statement, or one page of it. */
 export interface StatementResult {
   readonly sql: string
-  /** Undefined where the client has not asked for a description. */
+  /** Undefined if the client did not request a description. */
   readonly columns: readonly DescribedColumn[] | undefined
   readonly rows: readonly Row[]
-  /** The command tag; undefined where more rows are left in the portal. */
+  /** The command tag, or undefined if the portal has more rows. */
   readonly tag: string | undefined
   /** Undefined for a simple query. */
   readonly portal: BoundPortal | undefined
@@ -28,12 +28,12 @@ export interface StatementResult {
 
 export type ResultChange = (result: StatementResult) => StatementResult
 
-/** A fault of the results that clients receive. What the server stores stays correct. */
+/** Defines a mutant that changes the results that clients receive. The stored data stays correct. */
 export function ofResults(summary: string, change: ResultChange): ProxyMutant {
   return ofAnswers(summary, (answer, asked) => withResults(answer, asked, change))
 }
 
-/** The same for a fault that remembers something of its server or of a connection. */
+/** Like `resultMutant`, for a mutant that keeps state per server or per connection. */
 export function ofResultsInTurn(summary: string, fault: () => () => ResultChange): ProxyMutant {
   return {
     summary,
@@ -47,7 +47,10 @@ export function ofResultsInTurn(summary: string, fault: () => () => ResultChange
   }
 }
 
-/** Finds out to which statement and to which columns each message belongs, and changes the results. */
+/**
+ * Groups the response's messages into results with their statement and columns, and applies
+ * `change` to each.
+ */
 function withResults(
   answer: readonly WireMessage[],
   { isSimple, ...asked }: ClientRequest,
@@ -84,7 +87,7 @@ function withResults(
   })
 }
 
-/** A description of the statement does not know in which formats the client wants its columns. */
+/** A statement's description lacks the result formats, so they are taken from the Bind. */
 function columnsOfPortal(portal: BoundPortal): readonly DescribedColumn[] | undefined {
   const { statement, formats } = portal
   const format = (at: number) => (formats.length === 1 ? formats[0] : formats[at]) ?? 0
@@ -94,12 +97,12 @@ function columnsOfPortal(portal: BoundPortal): readonly DescribedColumn[] | unde
 
 const READ = /^SELECT \d+$/
 
-/** The result with other rows, which the tag of a query counts. */
+/** Replaces a result's rows and updates the count in its SELECT tag. */
 export function withRows(result: StatementResult, rows: readonly Row[]): StatementResult {
   return { ...result, rows, tag: result.tag?.replace(READ, `SELECT ${rows.length}`) }
 }
 
-/** A fault of the tag that says what was done, and of how many rows. */
+/** Defines a mutant that changes command tags. */
 export function ofTags(
   summary: string,
   change: (tag: string, result: StatementResult) => string,
@@ -109,7 +112,7 @@ export function ofTags(
   )
 }
 
-/** The rows with each cell changed whose column is known. */
+/** Applies `change` to every non-NULL cell whose column is known. */
 export function withCells(
   result: StatementResult,
   change: (cell: Buffer, column: DescribedColumn) => Cell,
@@ -122,7 +125,7 @@ export function withCells(
   return columns ? { ...result, rows: rows.map((row) => row.map(changed)) } : result
 }
 
-/** A fault of the columns that a server describes. Their values are sent unchanged. */
+/** Defines a mutant that changes column descriptions but not the values. */
 export function ofColumns(
   summary: string,
   change: (column: DescribedColumn, isDescribed: boolean) => DescribedColumn,

@@ -8,7 +8,10 @@ import type { Interceptor, ProxyMutant } from './fault.js'
 
 export type SqlRewrite = (sql: string) => string
 
-/** Hides texts, quoted names and comments as `'1'`, `"2"`, `/*3*\/`, so that a pattern finds only SQL. */
+/**
+ * Masks strings, quoted names and comments as `'1'`, `"2"`, `/*3*\/` during a rewrite, so that
+ * patterns match only SQL syntax.
+ */
 export function withoutTexts(change: SqlRewrite): SqlRewrite {
   return (sql) => {
     const texts: string[] = []
@@ -36,21 +39,24 @@ const HIDDEN: Readonly<Record<string, readonly string[]>> = {
 
 const DEPTH_MAX = 12
 
-/** Matches a pair of brackets with everything inside. */
+/** Matches balanced parentheses and their contents. */
 export const BRACKETS = String.raw`\((?:${inside(DEPTH_MAX)})\)`
 
 function inside(depth: number): string {
   return depth === 0 ? '[^()]*' : String.raw`[^()]*(?:\((?:${inside(depth - 1)})\)[^()]*)*`
 }
 
-/** Matches up to one of these words, or to the end of the brackets or of the statement. */
+/** Matches up to one of these words, the closing parenthesis, or the end of the statement. */
 export function upTo(words: string): string {
   return String.raw`(?:[^()]|${BRACKETS})*?(?=\s*(?:\b(?:${words})\b|[;)]|$))`
 }
 
 type Replacement = string | ((found: string, ...groups: string[]) => string)
 
-/** Replaces what a pattern finds in SQL, also in brackets. A space stands for any, and case does not matter. */
+/**
+ * Builds a case-insensitive SQL replacement that also applies inside parentheses. A space in the
+ * pattern matches any whitespace.
+ */
 export function replacing(pattern: string, by: Replacement): SqlRewrite {
   const source = pattern.replaceAll(' ', String.raw`\s+`)
   const isWord = /^\w/.test(pattern)
@@ -69,7 +75,7 @@ export function inKind(kind: string, rewrite: SqlRewrite): SqlRewrite {
   return (sql) => (statementKind(sql) === kind ? rewrite(sql) : sql)
 }
 
-/** A fault that consists in executing another statement than the client has sent. */
+/** Defines a mutant that executes a different statement than the client sent. */
 export function ofStatements(
   summary: string,
   rewrite: SqlRewrite,
@@ -77,7 +83,7 @@ export function ofStatements(
   return { summary, rewrite, fault: () => () => rewriting(rewrite) }
 }
 
-/** The query inside of a COPY, which is how DuckDB's postgres extension reads, with what is around it. */
+/** Splits a COPY around its inner query, which is how DuckDB's postgres extension reads. */
 const COPIED = /^(\s*copy\s*\()([\s\S]*)(\)\s*to\s+stdout\b[\s\S]*)$/i
 
 export function rewriting(rewrite: SqlRewrite): Interceptor {

@@ -1,19 +1,25 @@
 import { identifierName } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
 
-/** Schemas and databases that every server has. Nothing is written there except a session's own temporary objects. */
+/**
+ * Schemas and databases that every server has. A case never writes to them, except for its
+ * temporary objects.
+ */
 const SYSTEM = new Set(['pg_catalog', 'information_schema', 'system', 'pg_toast'])
 const TEMPORARY = new Set(['temp', 'pg_temp'])
 
-/** Names of an input's default schema or database. The case's own schema takes their place. */
+/** Names that an input uses for its default schema or database. They map to the case's own schema. */
 const HOME_SCHEMAS = new Set(['main', 'public', 'memory'])
 
 export const HOME = '${schema}'
 
-/** A placeholder for one of the case's own names. The DuckLake client puts a prefix before the catalog's database. */
+/**
+ * Matches a placeholder for one of the case's names. The DuckLake client prefixes the catalog's
+ * database name.
+ */
 const OWN = /^(?:__ducklake_metadata_)?\$\{(?:schema|schema:[a-z][a-z0-9_]*|db:[a-z][a-z0-9_]*)\}$/
 
-/** What the statements of a case have made so far, by the names that they use, in lower case. */
+/** The objects that a case has created so far, by the lowercase names that its statements use. */
 export class CaseNames {
   readonly databases = new Set<string>()
   readonly schemas = new Set<string>()
@@ -40,7 +46,7 @@ export function partOf({ text }: Pick<Token, 'text'>): NamePart {
   return {
     text,
     name,
-    // Also in quotes, as the DuckLake client writes names.
+    // The DuckLake client quotes names, so a quoted placeholder counts, too.
     isOwn: text.includes('${') && OWN.test(identifierName(text)),
     isSystem: SYSTEM.has(name),
     isTemporary: TEMPORARY.has(name),
@@ -48,7 +54,10 @@ export function partOf({ text }: Pick<Token, 'text'>): NamePart {
   }
 }
 
-/** Whether a name without a database means a schema of the attached database that a session uses. It keeps its name there. */
+/**
+ * Whether an unqualified schema name refers to a schema of the session's current attached database.
+ * Such a schema keeps its name.
+ */
 export function isInAttached({ isHome, name }: NamePart): boolean {
   return !isHome || name === 'main'
 }
@@ -62,8 +71,9 @@ export function ownDatabase(name: string): string {
 }
 
 /**
- * A name in the characters that a placeholder allows. Different names stay different, and none ends in a suffix that
- * has a meaning to a server: BoilStream feeds the tables of a database called `x__stream` to others.
+ * Encodes a name in the characters that a placeholder allows. Distinct names stay distinct. The
+ * result never ends in a suffix that is special to a server: BoilStream streams the tables of a
+ * database named `x__stream` to consumers.
  */
 function plain(name: string): string {
   const coded = name

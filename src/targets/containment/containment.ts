@@ -18,43 +18,52 @@ import { type SentName, WalReplayGuard } from './wal-replay.js'
  */
 export type ServerTrait = 'duckdb-file' | 'transaction-pool' | 'postgres'
 
-/** What statements of a plan may do outside of their case's schemas. The same for reference and subject. */
+/** What a plan's statements may do outside the case's schemas. Reference and subject use the same rules. */
 export interface ContainmentRules {
-  /** Goldeneye started the server and ends it after the run, so settings and extensions may change. */
+  /** goldeneye started the server and stops it after the run, so settings and extensions may change. */
   readonly isOwnServer: boolean
-  /** The endpoint has a folder for files of the case. */
+  /** The endpoint has a folder for the case's files. */
   readonly hasFiles: boolean
-  /** The functions that may be called on a server that others use. */
+  /** The functions that are safe to call on a shared server. */
   readonly functions?: FunctionCatalog
   /** Each server adds its traits when it is opened. All sides share the set, so they skip the same statements. */
   readonly traits?: Set<ServerTrait>
-  /** Statements are sent as written, whatever they change. Only for a database that the user has named for this. */
+  /**
+   * Disables the guard: statements are sent as written. Only for a database that the user named
+   * explicitly.
+   */
   readonly isOff?: boolean
 }
 
-/** For statements that goldeneye itself has written, and for databases that a user has named. */
+/** Rules for goldeneye's own statements, and for a database that the user named with `--unprotected`. */
 export const UNPROTECTED: ContainmentRules = { isOwnServer: true, hasFiles: true, isOff: true }
 
-/** A text that can be sent, with placeholders. Table names are qualified with the case's schema or database. */
+/**
+ * SQL that is safe to send, still with placeholders. Table names are qualified with the case's
+ * schema or database.
+ */
 export interface ContainedStatement {
   readonly kind: 'send'
   readonly sql: string
-  /** The text with names as in the plan, for a session whose default is known to be a database of the case. */
+  /**
+   * The SQL with unqualified names left as they are, for a session whose default is known to be one
+   * of the case's databases.
+   */
   readonly unqualified?: string
   readonly changes: boolean
-  /** The session's default schema and temporary names after each statement of the text. */
+  /** The session's default schema and temporary names after each statement in `sql`. */
   readonly after: readonly SessionNamespace[]
 }
 
-/** A text that is not sent, because it could change what does not belong to the case. */
+/** SQL that is not sent, because it could change something outside the case. */
 export interface ContainmentRefusal {
   readonly kind: 'refuse'
   readonly because: string
 }
 
-/** Keeps a case inside its own schemas and databases: every text is checked here before it is sent. */
+/** Keeps a case inside its own schemas and databases by checking all SQL before it is sent. */
 export class Containment {
-  /** The database that has the schemas of the case; undefined where the server has not said it. */
+  /** The database that contains the case's schemas, or undefined if the server did not report it. */
   homeDatabase: string | undefined = 'memory'
   private readonly names = new CaseNames()
   private readonly wal = new WalReplayGuard()
@@ -87,7 +96,8 @@ export class Containment {
       place = contained.after
       after.push(place)
       if (!keepsBare) continue
-      // Within a text the server cannot be asked for the default schema, so names after a change of it are qualified.
+      // The server cannot be asked for its default schema in the middle of a multi-statement
+      // string, so names are qualified once the default has changed.
       const isMoved = before.at !== session.at
       bare.push({
         ...slice,
@@ -98,7 +108,7 @@ export class Containment {
     return { kind: 'send', sql: joined(sql, own), unqualified, changes, after }
   }
 
-  /** Names the flag that allows what is refused. */
+  /** Appends the flag that would allow the rejected statement. */
   private withFlag({ because }: ContainmentRefusal): ContainmentRefusal {
     const isNamed = this.rules.isOwnServer || because.includes('--') || because === POOLED
     return refuse(isNamed ? because : `${because} (--unprotected <database> allows it)`)
@@ -160,7 +170,10 @@ export class Containment {
     }
   }
 
-  /** Why a function is not called; undefined for every other name. */
+  /**
+   * Returns why a function must not be called, or undefined if it is allowed or the name is not a
+   * function call.
+   */
   private callRefusal(
     name: ObjectName,
     tokens: readonly Token[],
@@ -169,13 +182,16 @@ export class Containment {
     const { isOwnServer, functions = NONE } = this.rules
     if (isOwnServer || name.kind !== 'function' || name.use !== 'reads') return undefined
     const called = lastName(name, tokens)
-    // Such as `${db:lake}.snapshots()`.
+    // For example, `${db:lake}.snapshots()`.
     const isQualified = name.end > name.start + 1 && partOf(tokens[name.start] as Token).isOwn
     const isOwn = isQualified || this.names.functions.has(called) || temporary.has(called)
     return functions.refusal(called, tokens.slice(name.end, name.end + 5), isOwn)
   }
 
-  /** Remembers the case's types, functions, schemas and databases: references to them, and to no others, are taken for its own. */
+  /**
+   * Records the types, functions, schemas and databases that the case creates. Only these count as
+   * its own in later statements.
+   */
   private learn(name: ObjectName, tokens: readonly Token[]): void {
     if (name.use !== 'creates' || name.isTemporary) return
     const last = lastName(name, tokens)
@@ -223,10 +239,13 @@ const POOLED = 'it uses session state, which a pooler in transaction mode shares
 
 const NONE = new FunctionCatalog()
 
-/** The words of a query without a call, and of one with a mistake in its first word. */
+/** The words allowed in a plain query, including a misspelled SELECT. */
 const PLAIN_WORDS = /^(?:selec\w*|from|where|[a-z]\w?)$/i
 
-/** Nobody knows what a text changes that the grammar refuses, so only a plain query is sent, for its error. */
+/**
+ * The effect of SQL that does not parse is unknown, so only a plain query without calls is sent, to
+ * get its error.
+ */
 function unread(
   tokens: readonly Token[],
   session: SessionNamespace,
@@ -274,7 +293,7 @@ interface Piece {
   readonly end: number
 }
 
-/** Puts the edited statements back into their text, with everything that stood around them. */
+/** Puts the edited statements back into the original SQL, keeping the text between them. */
 function joined(sql: string, pieces: readonly Piece[]): string {
   let text = ''
   let from = 0

@@ -16,17 +16,26 @@ export interface DefaultSchemaChange {
 interface PlaceNames {
   /** The databases that the case has attached. */
   readonly databases: ReadonlySet<string>
-  /** The one of them that is the session's default. DuckDB looks for a schema without a database there. */
+  /**
+   * The attached database that is the session's default, if any. DuckDB resolves unqualified
+   * schemas there.
+   */
   readonly current: string | undefined
   readonly homeDatabase: string
 }
 
-/** A schema of the case in the server's own database, as the session has to name it. */
+/**
+ * Names a case schema in the server's own database, qualified if the session currently uses a
+ * different database.
+ */
 function atHome(schema: string, { current, homeDatabase }: PlaceNames): string {
   return current === undefined ? schema : `"${homeDatabase}".${schema}`
 }
 
-/** Handles USE, SET search_path, SET schema, RESET search_path and DISCARD ALL; undefined for all others. */
+/**
+ * Maps USE, SET search_path, SET schema, RESET search_path and DISCARD ALL. Returns undefined for
+ * other statements.
+ */
 export function moveOf(
   statement: StatementNode,
   tokens: readonly Token[],
@@ -41,7 +50,7 @@ export function moveOf(
     return { edits, to: place.to }
   }
   if (rule === 'DiscardStatement') return { edits: new Map(), to: HOME_PLACE }
-  // The server's own default schema belongs to somebody else, so a reset goes to the case's schema.
+  // The server's default schema is not the case's, so RESET becomes a SET to the case's schema.
   if (rule === 'ResetStatement' && isPlace(tokens[end - 1])) {
     const edits: TokenEdits = new Map([
       [start, 'SET'],
@@ -67,7 +76,10 @@ function valuesFrom(tokens: readonly Token[], start: number): number {
   return tokens.findIndex(({ text }, at) => at > start && /^(?:=|to)$/i.test(text)) + 1
 }
 
-/** Maps each name of the list, inside and outside of strings. Unqualified names belong to the first. */
+/**
+ * Maps each name in a search path, inside and outside string literals. The first entry becomes the
+ * default schema.
+ */
 function searchPath(
   tokens: readonly Token[],
   { start, end }: { readonly start: number; readonly end: number },
@@ -97,7 +109,7 @@ function searchPath(
   return { edits, to: { ...first, further: others.map(({ qualifier }) => qualifier) } }
 }
 
-/** A name inside of a string: `sales`, `crm.main`, `"Sales"`. */
+/** Maps a search path entry from a string literal: `sales`, `crm.main`, `"Sales"`. */
 function named(
   text: string,
   names: PlaceNames,
@@ -109,7 +121,10 @@ function named(
   )
 }
 
-/** A part of a search path may be any text, and is written before the names of later statements. */
+/**
+ * A search path entry can be any text and later qualifies names in other statements, so it may need
+ * quotes.
+ */
 function asName({ text, isOwn }: NamePart): string {
   return isOwn || /^(?:\w+|"(?:[^"]|"")+")$/.test(text) ? text : quoteIdentifier(text)
 }
@@ -130,14 +145,14 @@ function placeNamed(
       to: { qualifier: `${database}.${schema}`, database },
     }
   }
-  // The server's own database takes the place of the input's, as in `memory.main`.
+  // The server's own database replaces the input's database, as in `memory.main`.
   if (second) {
     const { text, to } = placeNamed(tokens.slice(1), { ...names, current: undefined })
     return { text: text === to.qualifier && !to.database ? atHome(text, names) : text, to }
   }
   const { current: database } = names
   if (database !== undefined && isInAttached(first)) {
-    // By itself, the name could be that of a database of the server.
+    // Unqualified, the name could resolve to another database on the server.
     const qualifier = `${database}.${asName(first)}`
     return { text: first.isOwn ? first.text : qualifier, to: { qualifier, database } }
   }

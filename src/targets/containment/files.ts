@@ -9,14 +9,14 @@ import type { TokenEdits } from './default-place.js'
 /** Files that an input writes go to this folder instead. It is deleted with the case. */
 const OWN_FOLDER = '${dir:files}'
 
-/** A file in a folder of the case, or a lake of the case. */
+/** Matches a file in one of the case's folders, or one of the case's lakes. */
 const OWN_PLACE = /^(?:ducklake:)?\$\{(?:dir|db):[^}]*\}(?!.*\.\.)/
 const IN_MEMORY = /^(?:$|:memory:)/
 
-/** `s3://bucket/x`, `postgres:dbname=x`: not a local file but a service that others run. */
+/** Matches a remote location instead of a local file: `s3://bucket/x`, `postgres:dbname=x`. */
 const ELSEWHERE = /^[a-z][a-z0-9+]+:/i
 
-/** The edits that give a statement files of the case, or the reason why it is not sent. */
+/** The edits that redirect a statement to the case's files, or the reason why it is not sent. */
 export type FileEdits = { readonly edits: TokenEdits } | { readonly refused: string }
 
 interface CaseFiles {
@@ -25,7 +25,7 @@ interface CaseFiles {
   readonly isOwnServer: boolean
 }
 
-/** Where a statement writes or opens a file, its path is replaced by one in the case's own folder. */
+/** If a statement writes or attaches a file, replaces the path with one in the case's folder. */
 export function withOwnFiles(
   statement: StatementNode,
   tokens: readonly Token[],
@@ -40,7 +40,7 @@ export function withOwnFiles(
   const path = stringValue(token.text)
   const isAttached = statement.rule === 'AttachStatement'
   const isInMemory = isAttached && IN_MEMORY.test(path)
-  // A DuckDB that goldeneye has started gets a copy of such a database (see user-files.ts).
+  // A DuckDB that goldeneye started gets a copy of a read-only database (see user-files.ts).
   const isCopied = isOwnServer && isAttached && isReadOnly(tokens) && !ELSEWHERE.test(path)
   if (!isInMemory && !isCopied && !OWN_PLACE.test(path)) {
     if (ELSEWHERE.test(path)) return { refused: `it writes to ${path.split(/[:?]/)[0]}:` }
@@ -56,7 +56,10 @@ export function withOwnFiles(
   return { edits }
 }
 
-/** The number of the token with the path that a statement writes to, or with what stands in its place. */
+/**
+ * Returns the index of the token that holds the path a statement writes to. The token may not be a
+ * string.
+ */
 function writtenPath(
   { rule, start, end }: StatementNode,
   tokens: readonly Token[],
@@ -66,7 +69,7 @@ function writtenPath(
   return tokens.findIndex(({ kind }, at) => kind === 'string' && at >= start && at < end)
 }
 
-/** What stands behind the TO of a COPY; undefined where it reads, or gives the rows to the client. */
+/** Returns the index of the token after COPY's TO, or undefined for COPY FROM and COPY TO STDOUT. */
 function copyTarget(tokens: readonly Token[], start: number, end: number): number | undefined {
   let depth = 0
   for (let at = start + 1; at < end; at += 1) {
@@ -80,11 +83,14 @@ function copyTarget(tokens: readonly Token[], start: number, end: number): numbe
   return undefined
 }
 
-/** Options of ATTACH whose texts lead to no other place. */
+/** ATTACH options whose values are never paths. */
 const PLACELESS =
   /^(?:access_mode|encryption_(?:key|cipher)|recovery_mode|snapshot_time|storage_version)$/i
 
-/** An option that may lead elsewhere, such as `DATA_PATH '/home'`, or whose value cannot be read here. */
+/**
+ * Finds an option that may point outside the case, such as `DATA_PATH '/home'`, or whose value is
+ * computed.
+ */
 function foreignOption(rule: string, behind: readonly Token[]): string | undefined {
   const isForeign = rule === 'AttachStatement' ? leadsElsewhere : leavesFolder
   const found = optionsIn(behind).find(([name, ...value]) => name && isForeign(name, value))
@@ -108,7 +114,10 @@ function leavesFolder(_name: Token, value: readonly Token[]): boolean {
   return isComputed || value.some(({ text }) => text.includes('..'))
 }
 
-/** The options in the brackets at the end of a statement, each with its name first. */
+/**
+ * Splits the parenthesized options at the end of a statement into token lists, each starting with
+ * the option's name.
+ */
 function optionsIn(behind: readonly Token[]): readonly (readonly Token[])[] {
   const options: Token[][] = [[]]
   let depth = 0
@@ -121,7 +130,7 @@ function optionsIn(behind: readonly Token[]): readonly (readonly Token[])[] {
   return options
 }
 
-/** `ATTACH 'x/crm.db'` names the database crm, so the case's own name for it is added: `AS ${db:crm}`. */
+/** Sets the alias of an ATTACH. `ATTACH 'x/crm.db'` implies the name crm, so it gets `AS ${db:crm}`. */
 function nameDatabase(
   path: number,
   tokens: readonly Token[],

@@ -4,7 +4,10 @@ import { lastName } from '../../sql/names/object-names.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { evaluateInDuckDB } from '../duckdb/evaluate.js'
 
-/** Functions that catalogs call volatile (DuckDB: all table functions), and that change at most their own session. */
+/**
+ * Functions that count as volatile (in DuckDB, all table functions do) but change at most their own
+ * session.
+ */
 const HARMLESS = new Set(
   `random random_normal setseed uuid uuidv4 uuidv7 gen_random_uuid clock_timestamp timeofday error sleep_ms pg_sleep
   pg_sleep_for pg_sleep_until current_query current_query_id current_connection_id current_transaction_id stats lastval
@@ -18,7 +21,10 @@ const HARMLESS = new Set(
   ),
 )
 
-/** What DuckDB's parser knows and its catalog does not, and the function that workloads call because nobody has it. */
+/**
+ * Functions that DuckDB's parser knows but its catalog omits, plus the nonexistent one that
+ * workloads call on purpose.
+ */
 const IN_NO_CATALOG = new Set(
   'if ifnull percentile_cont percentile_disc bucket no_such_function'.split(' '),
 )
@@ -26,11 +32,14 @@ const IN_NO_CATALOG = new Set(
 /** DuckDB's table functions that read its catalog or files. */
 const READS = /^(?:duckdb|pragma|read|parquet)_\w+$/
 
-/** DuckDB's pragmas that switch something for the session: `PRAGMA enable_profiling`. */
+/** DuckDB pragmas that toggle a session setting, such as `PRAGMA enable_profiling`. */
 const SWITCHES =
   /^(?:(?:en|dis)able_(?:optimizer|profil(?:e|ing)|(?:print_)?progress_bar|verif\w+)|verify_\w+)$/
 
-/** Their first argument names an object of the case. Not ducklake_add_data_files: a lake deletes its files. */
+/**
+ * Functions whose first argument names an object of the case. Excludes ducklake_add_data_files,
+ * because a lake deletes the files that it owns.
+ */
 const NAMING = /^(?:nextval|setval|currval|query_table|ducklake_(?!add_data_files$)\w+)$/
 
 function isListed(name: string): boolean {
@@ -41,19 +50,19 @@ function isListed(name: string): boolean {
   )
 }
 
-/** Whether the first argument is nothing but a name in a string: `('ids')`, `('ids'::regclass, 5)`. */
+/** Whether the first argument is just a string literal with a name: `('ids')`, `('ids'::regclass, 5)`. */
 function isNamed(behind: readonly Token[]): boolean {
   const [open, name, next, type, end] = behind
   const close = next?.text === '::' && type?.kind === 'word' ? end : next
   return open?.text === '(' && name?.kind === 'string' && /^[),]$/.test(close?.text ?? '')
 }
 
-/** The functions that may be called on a server that others use. Both sides of a run share one catalog. */
+/** The functions that are safe to call on a shared server. Both sides of a run use the same catalog. */
 export class FunctionCatalog {
   private readonly harmless = new Set<string>()
   private readonly harmful = new Set<string>()
 
-  /** Asks the DuckDB that goldeneye brings along, and the server, if there is one. */
+  /** Loads the functions of the bundled DuckDB and, if given, of the server. */
   async learnFrom(server: AskCatalog | undefined, reader: StatementReader): Promise<void> {
     this.learnDuckDB((await rowsOf(evaluateInDuckDB, IN_DUCKDB)) ?? [], reader)
     const rows = server && (await rowsOf(server, IN_DUCKDB))
@@ -67,28 +76,31 @@ export class FunctionCatalog {
     for (const [name, effects, type, internal] of rows)
       if (isTrue(internal))
         this.learn(name, !isTrue(effects) && !/^(?:table|pragma)/.test(type ?? ''))
-    // Somebody's macro in the schema main is found from every schema, and may call anything.
+    // A user's macro in the schema main is visible from every schema, and may call anything.
     for (const [name, , , internal, macro] of rows)
       if (name && macro && !isTrue(internal) && !this.isHarmless(macro, reader))
         this.harmful.add(name.toLowerCase())
   }
 
-  /** Where two catalogs disagree, a function is not called. */
+  /** If two catalogs disagree, the function counts as harmful. */
   private learn(name: string | null | undefined, isHarmless: boolean): void {
     const known = (name ?? '').toLowerCase()
     ;(isHarmless || isListed(known) ? this.harmless : this.harmful).add(known)
   }
 
-  /** Whether the definition of a macro calls nothing but harmless functions. */
+  /** Whether a macro's definition calls only harmless functions. */
   private isHarmless(macro: string, reader: StatementReader): boolean {
     const isQuery = /^(?:select|from|with|values)\b/i.test(macro)
     const { tokens, facts } = reader.read(isQuery ? macro : `SELECT ${macro}`)
     const called = facts?.names.filter(({ kind }) => kind === 'function')
-    // Without the tokens behind it, a function that names something is refused: here it would be somebody's sequence.
+    // Passing no argument tokens rejects functions such as nextval, which here would name a user's sequence.
     return called?.every((name) => !this.refusal(lastName(name, tokens), [])) ?? false
   }
 
-  /** Why a function is not called, if so. `behind`: the tokens after its name; `isOwn`: the case has made it. */
+  /**
+   * Returns why a function must not be called, if it must not. `following`: the tokens after its
+   * name. `isOwn`: the case created it.
+   */
   refusal(called: string, behind: readonly Token[], isOwn = false): string | undefined {
     if (NAMING.test(called))
       return isNamed(behind) ? undefined : `what ${called} names is known only when it runs`
@@ -102,7 +114,7 @@ type AskCatalog = (sql: string) => Promise<Outcome>
 
 const IN_DUCKDB = `SELECT DISTINCT function_name, has_side_effects, function_type, internal, macro_definition
 FROM duckdb_functions() WHERE internal OR schema_name = 'main'`
-/** 11 is the schema pg_catalog. Functions of other schemas are out of reach of the case. */
+/** 11 is the OID of pg_catalog. A case cannot reach functions in other schemas. */
 const IN_POSTGRES =
   'SELECT DISTINCT proname, provolatile FROM pg_catalog.pg_proc WHERE pronamespace = 11'
 

@@ -15,7 +15,7 @@ import type { SessionNamespace } from './session-place.js'
 
 export interface MappedName {
   readonly text: string
-  /** Set where the statement would change what does not belong to the case. */
+  /** Set if the statement would change something outside the case. */
   readonly refused?: string
 }
 
@@ -24,16 +24,16 @@ export interface NameMappingContext {
   readonly session: SessionNamespace
   /** The schema of temporary objects: `temp`, or `pg_temp` on PostgreSQL. */
   readonly temporarySchema: string
-  /** Leaves names without a schema as they are, because the session's default is a database of the case. */
+  /** Leaves unqualified names as they are, because the session's default is one of the case's databases. */
   readonly keepsUnqualified: boolean
 }
 
-/** Views that every server finds without a schema. */
+/** System views that resolve without a schema. */
 const SYSTEM_VIEW = /^(?:pg_|duckdb_|pragma_|sqlite_(?:temp_)?(?:master|schema)$)/
 /** Table names that DuckDB reads as files. */
 const FILE = /[/\\]|\.(?:csv|tsv|json|ndjson|jsonl|parquet|db|duckdb)(?:\.\w+)?$/i
 
-/** Qualifies a name with the schema or database of the case, in place of those that the input names. */
+/** Qualifies a name with the case's schema or database, replacing any qualifier from the input. */
 export function mapName(
   name: ObjectName,
   tokens: readonly Token[],
@@ -45,14 +45,14 @@ export function mapName(
   return mapParts(name, parts, place)
 }
 
-/** `'public.ids'`: the name in a string, mapped and put into quotes again. */
+/** Maps a name inside a string literal, such as `'public.ids'`, and quotes it again. */
 function mapString(
   name: ObjectName,
   tokens: readonly Token[],
   place: NameMappingContext,
 ): MappedName {
   const text = tokens[name.start]?.text ?? ''
-  // With \u and U& a name can be written that is not seen here.
+  // \u and U& escapes could hide a name from this check.
   const inside = /^u/i.test(text) ? [] : tokenize(stringValue(text)).filter(isSignificant)
   const isName = inside.every(({ text }, index) => (index % 2 === 0 ? isPart(text) : text === '.'))
   if (inside.length === 0 || !isName)
@@ -96,20 +96,24 @@ function refusal({ use }: Naming, whole: string): Pick<MappedName, 'refused'> {
   return use === 'reads' ? {} : { refused: `${whole} belongs to the server` }
 }
 
-/** `main.list_value(1)` is DuckDB's own function, also without main. On PostgreSQL it may be anybody's. */
+/**
+ * `main.list_value(1)` is a DuckDB built-in that also works without `main`. On PostgreSQL, the
+ * qualified name could be a user's function.
+ */
 function isBuiltIn(parts: readonly NamePart[], { names }: NameMappingContext): boolean {
   const last = parts.at(-1)?.name ?? ''
   return parts[0]?.name === 'main' && !names.functions.has(last)
 }
 
-/** The schema, or the database and the schema, of a qualified name. */
+/** Maps the schema, or the database and schema, of a qualified name. */
 function qualifier(parts: readonly NamePart[], place: NameMappingContext): readonly string[] {
   const [first, second] = parts
   if (!first) return [HOME]
   if (first.isOwn) return parts.map(({ text }) => text)
   if (place.names.databases.has(first.name))
     return [ownDatabase(first.name), ...parts.slice(1).map(({ text }) => text)]
-  // Of `crm.sales.t` the database is left out: the input came from there, and the case has one place for all of them.
+  // Drop the database from `crm.sales.t`: it is the input's source database, and the case keeps all
+  // schemas in one database.
   if (second) return qualifier(parts.slice(1), place)
   const { database } = place.session.at
   if (database !== undefined && isInAttached(first)) return [database, first.text]
@@ -131,7 +135,10 @@ function unqualified(name: Naming, token: Token, place: NameMappingContext): str
   return keepsUnqualified ? text : `${whereIs(bare, name, place)}.${text}`
 }
 
-/** The first schema of the search path that has the table. The input's own schema comes last, as in DuckDB. */
+/**
+ * Finds the first schema in the search path that has the table. The input's default schema comes
+ * last, as in DuckDB.
+ */
 function whereIs(bare: string, { use }: Naming, { names, session }: NameMappingContext): string {
   const { qualifier, further = [], database } = session.at
   const places = names.tables.get(bare)
@@ -152,18 +159,21 @@ function schema(name: Naming, parts: readonly NamePart[], place: NameMappingCont
   return { text: isDatabase ? ownDatabase(last.name) : qualifier(parts, place).join('.') }
 }
 
-/** `OWNED BY a.b`: the table b of a schema, or the column b of a table, whichever the case has made. */
+/**
+ * Maps `OWNED BY a.b`, which is table b of a schema or column b of a table, depending on what the
+ * case created.
+ */
 function owner(name: Naming, tokens: readonly Token[], place: NameMappingContext): MappedName {
   const table: Naming = { ...name, kind: 'table' }
   const [last, before] = tokens.map(partOf).reverse()
-  // In PostgreSQL, NONE is no name.
+  // In PostgreSQL, NONE is a keyword here.
   if (!last || (!before && last.text.toUpperCase() === 'NONE')) return { text: last?.text ?? '' }
   if (!before || !isTable(before, tokens.length, place)) return mapParts(table, tokens, place)
   const { text, refused } = mapParts(table, tokens.slice(0, -1), place)
   return { text: `${text}.${last.text}`, refused }
 }
 
-/** Whether the part before the last one is the name of a table and not that of a schema. */
+/** Whether the second-to-last part names a table instead of a schema. */
 function isTable(part: NamePart, partCount: number, place: NameMappingContext): boolean {
   const { names, session } = place
   if (part.isOwn || part.isHome || part.isSystem || names.schemas.has(part.name)) return false

@@ -6,7 +6,10 @@ import { duckdbGrammarText } from '../duckdb/grammar-text.js'
 
 let known: Promise<StatementReader> | undefined
 
-/** The reader of statements that all targets of a process share. Throws UsageError where DuckDB carries no grammar. */
+/**
+ * Returns the statement reader that all targets in a process share. Throws UsageError if DuckDB
+ * ships no grammar.
+ */
 export function statementReader(): Promise<StatementReader> {
   known ??= make()
   return known

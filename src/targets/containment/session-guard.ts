@@ -3,7 +3,7 @@ import { HOME } from './case-names.js'
 import type { ContainedStatement, Containment, ContainmentRefusal } from './containment.js'
 import { NEW_SESSION, type SessionNamespace } from './session-place.js'
 
-/** The one guard that checks a session's statements before they are sent. It remembers the session's default schema. */
+/** Checks a session's statements before they are sent, and tracks the session's default schema. */
 export class SessionGuard {
   private place: SessionNamespace = NEW_SESSION
   private status: TransactionStatus | undefined = 'I'
@@ -13,7 +13,10 @@ export class SessionGuard {
     private readonly temporarySchema: 'temp' | 'pg_temp',
   ) {}
 
-  /** The database of the case that the plan has made the session's default, as a placeholder. */
+  /**
+   * The placeholder of the session's default database, if the plan switched to one of the case's
+   * databases.
+   */
   get database(): string | undefined {
     return this.place.at.database
   }
@@ -22,7 +25,7 @@ export class SessionGuard {
     return this.containment.contain(sql, this.place, this.temporarySchema)
   }
 
-  /** The reply to a statement that is not sent, in place of the endpoint's. */
+  /** Builds the reply for a statement that is not sent. */
   refusal({ because }: ContainmentRefusal): Reply {
     return {
       outcomes: [{ kind: 'error', errorClass: 'not-sent', message: because }],
@@ -30,7 +33,7 @@ export class SessionGuard {
     }
   }
 
-  /** Removes the schema that was put before names from error messages, as if the statement had been sent as written. */
+  /** Removes the added schema qualifier from error messages, as if the statement had been sent as written. */
   asWritten(sql: string, reply: Reply): Reply {
     if (sql.includes(HOME) || !reply.outcomes.some(({ kind }) => kind === 'error')) return reply
     const outcomes = reply.outcomes.map((outcome) =>

@@ -1,18 +1,21 @@
 import { HOME } from './case-names.js'
 
-/** Where the unqualified names of a session are looked up, as the statements of its plan have set it. */
+/** Where a session resolves unqualified names, as set by the plan's statements. */
 export interface DefaultPlace {
-  /** What is written before a name so that it is found there: `${schema}`, `${db:x}.main`. */
+  /** The qualifier of the default schema: `${schema}`, `${db:x}.main`. */
   readonly qualifier: string
-  /** The other places of a search path, in their order. */
+  /** The remaining search path entries, in order. */
   readonly further?: readonly string[]
-  /** Set where the default is a database of the case: every unqualified name there belongs to the case. */
+  /** Set if the default is one of the case's databases. Every unqualified name then belongs to the case. */
   readonly database?: string
 }
 
 export const HOME_PLACE: DefaultPlace = { qualifier: HOME }
 
-/** What is known about a session from its statements. Immutable, because the old state holds when a statement fails. */
+/**
+ * Session state derived from its statements. Immutable, because the previous state still applies if
+ * a statement fails.
+ */
 export interface SessionNamespace {
   readonly at: DefaultPlace
   /** Names of its temporary objects, in lower case. */

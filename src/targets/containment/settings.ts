@@ -2,7 +2,7 @@ import { identifierName } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
 import { stringValue } from '../../sql/string-value.js'
 
-/** Settings of DuckDB that SET changes for the session alone. */
+/** DuckDB settings that SET changes only for the session. */
 const DUCKDB = `calendar timezone schema search_path
   asof_loop_join_threshold binary_as_string custom_profiling_settings debug_asof_iejoin
   debug_force_external debug_force_no_cross_product
@@ -16,14 +16,14 @@ const DUCKDB = `calendar timezone schema search_path
   prefetch_all_parquet_files preserve_identifier_case profiling_coverage profiling_mode progress_bar_time
   scalar_subquery_error_on_multiple_rows streaming_buffer_size`
 
-/** Settings that a plain SET changes for everybody on DuckDB, and SET SESSION for the session alone. */
+/** DuckDB settings that a plain SET changes globally, and SET SESSION only for the session. */
 const WITH_SCOPE = new Set(
   `default_collation default_null_order default_order null_order old_implicit_casting preserve_insertion_order
   produce_arrow_string_view write_buffer_row_group_count arrow_output_version debug_verify_vector debug_window_mode
   debug_physical_table_scan_execution_strategy`.split(/\s+/),
 )
 
-/** Settings that clients of PostgreSQL make. There, SET never reaches beyond the session. */
+/** Settings that PostgreSQL clients commonly set. In PostgreSQL, SET only ever affects the session. */
 const POSTGRES = `application_name array_nulls bytea_output check_function_bodies client_encoding client_min_messages
   constraint_exclusion cursor_tuple_fraction datestyle default_table_access_method default_tablespace
   default_text_search_config default_toast_compression default_transaction_deferrable default_transaction_isolation
@@ -40,7 +40,7 @@ const POSTGRES = `application_name array_nulls bytea_output check_function_bodie
 const OF_SESSION = new Set(`${DUCKDB} ${POSTGRES}`.split(/\s+/))
 const OF_POSTGRES = new Set(POSTGRES.split(/\s+/))
 
-/** Whether only PostgreSQL has a setting, or what else its SET and SHOW know. */
+/** Whether a name in SET or SHOW exists only in PostgreSQL. */
 export function isOnlyOfPostgres(name: string): boolean {
   return (
     OF_POSTGRES.has(name) ||
@@ -48,13 +48,19 @@ export function isOnlyOfPostgres(name: string): boolean {
   )
 }
 
-/** Settings that decide where a string ends. With other values the server would read another statement than the guard. */
+/**
+ * Safe values of the settings that affect where a string literal ends. With other values, the
+ * server and the guard would parse a statement differently.
+ */
 const READ_ALIKE: Readonly<Record<string, RegExp>> = {
   standard_conforming_strings: /^(?:on|true|yes|1|default)$/i,
   client_encoding: /^(?:utf-?8|unicode|default)$/i,
 }
 
-/** Why SET, RESET or `PRAGMA x = 1` would reach beyond the session; undefined where it does not. */
+/**
+ * Returns why a SET, RESET or `PRAGMA x = 1` is unsafe, or undefined if it is safe and only affects
+ * the session.
+ */
 export function settingRefusal(statement: readonly Token[]): string | undefined {
   const [, ...behind] = statement.map(({ text }) => text)
   const scope = behind[0]?.toUpperCase() ?? ''

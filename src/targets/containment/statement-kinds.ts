@@ -4,7 +4,7 @@ import type { StatementFacts, StatementNode } from '../../sql/names/statement-fa
 import type { ContainmentRules } from './containment.js'
 import { settingRefusal } from './settings.js'
 
-/** Why a statement of this kind would reach beyond the case; undefined where it does not. */
+/** Returns why a statement would affect something outside the case, or undefined if it is safe. */
 type Check = (tokens: readonly Token[], names: readonly ObjectName[]) => string | undefined
 
 const never = (because: string) => () => because
@@ -16,7 +16,10 @@ function allSent(rules: string): Readonly<Record<string, 'sent'>> {
   return Object.fromEntries(rules.split(/\s+/).map((rule) => [rule, 'sent'] as const))
 }
 
-/** Every kind of statement that is sent to a server that others use. One that is not listed is sent to no server. */
+/**
+ * How each statement kind is handled on a shared server. A kind that is not listed is never sent to
+ * any server.
+ */
 export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
   ...allSent(`SelectStatement InsertStatement UpdateStatement DeleteStatement MergeIntoStatement TruncateStatement
     ExplainStatement PrepareStatement ExecuteStatement DeallocateStatement TransactionStatement CommentStatement
@@ -33,7 +36,7 @@ export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
     SessionStatement`),
   SetStatement: settingRefusal,
   ResetStatement: settingRefusal,
-  // Without a value it calls a function: PRAGMA show_tables.
+  // A PRAGMA without a value is a function call: PRAGMA show_tables.
   PragmaStatement: (tokens) => (tokens[2]?.text === '=' ? settingRefusal(tokens) : undefined),
   VacuumStatement: withTable,
   AnalyzeStatement: withTable,
@@ -48,7 +51,10 @@ export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
   DropCollation: never('it drops a collation, and no case makes one'),
 }
 
-/** Kinds that leave something on the machine for good, whoever runs the server. */
+/**
+ * Statement kinds that leave permanent files on the machine. They are rejected even if goldeneye
+ * owns the server.
+ */
 const LEAVES_FOR_GOOD: Readonly<Record<string, (first: readonly Token[]) => string | undefined>> = {
   InstallStatement: never('it installs an extension for good'),
   CreateStatement: (first) => {
@@ -58,7 +64,7 @@ const LEAVES_FOR_GOOD: Readonly<Record<string, (first: readonly Token[]) => stri
   },
 }
 
-/** Why a statement of a text is not sent, because of its kind; undefined where it may be. */
+/** Returns why a statement's kind prevents sending it, or undefined if it may be sent. */
 export function kindRefusal(
   { rule, start, end }: StatementNode,
   tokens: readonly Token[],

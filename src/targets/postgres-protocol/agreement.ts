@@ -3,10 +3,10 @@ import type { StateReport, StateUnavailable } from '../../model/state.js'
 
 type Reports = readonly (StateReport | StateUnavailable)[]
 
-/** Waits between answers. Their sum, about 5 seconds, is the longest time that nodes may take to agree. */
+/** Delays between attempts. Their sum, about 5 seconds, is how long nodes may take to converge. */
 const CATCH_UP_WAITS_MS = [20, 40, 80, 160, 320, 640, 1280, 2560]
 
-/** Asks again until the answer is as it should be. After the last wait it gives the answer that there is. */
+/** Repeats `ask` until `isDone` accepts the result. After the last delay, returns the result regardless. */
 export async function askUntil<T>(
   ask: () => Promise<T>,
   isDone: (answer: T) => boolean,
@@ -20,12 +20,12 @@ export async function askUntil<T>(
   return ask()
 }
 
-/** The state of all nodes. With local reads a node may lag, so it is read until they agree. */
+/** Reads the state of all nodes until they agree, because a node with local reads may lag. */
 export function agreeing(read: () => Promise<Reports>): Promise<Reports> {
   return askUntil(read, doAgree)
 }
 
-/** A node whose state cannot be read is not waited for. */
+/** Ignores nodes whose state cannot be read. */
 export function doAgree(reports: Reports): boolean {
   const texts = reports.flatMap((report) =>
     report.kind === 'state' ? [JSON.stringify([...report.objects])] : [],

@@ -6,15 +6,15 @@ import type { PgNode } from './pg-node.js'
 import { whereTablesAre } from './where-tables-are.js'
 
 export interface EndpointCheck {
-  /** The database in which every statement may change everything; undefined where the user named none. */
+  /** The database named with `--unprotected`, in which statements may change anything. */
   readonly unprotected: string | undefined
 }
 
 interface CheckedNodes {
   readonly nodes: readonly PgNode[]
-  /** The node that takes writes. */
+  /** The node that accepts writes. */
   readonly leader: PgNode
-  /** What the check creates has a name that begins with this, and is dropped again. */
+  /** The name prefix of the temporary objects that the check creates and drops. */
   readonly name: string
   readonly tables: Profile['tables']
   /** The candidates for the leader's default catalog. */
@@ -24,11 +24,14 @@ interface CheckedNodes {
 
 export interface CheckedEndpoint {
   readonly tables: Profile['tables']
-  /** The endpoint's error where a case can have no schema, such as a missing privilege or a full disk. */
+  /** The endpoint's error if a case schema cannot be created, such as a missing privilege or a full disk. */
   readonly noSchema?: Failure
 }
 
-/** Throws UsageError where a case would reach more than its own objects, in a database that the user did not name. */
+/**
+ * Throws UsageError if a case could affect objects other than its own, unless the user named the
+ * database.
+ */
 export async function checkEndpoint(
   { unprotected }: EndpointCheck,
   { nodes, leader, name, tables, catalogs, scratch }: CheckedNodes,

@@ -6,21 +6,22 @@ import { reasonOf } from './pg-node.js'
 
 type Query = (sql: string) => Promise<Outcome>
 
-/** The kinds of statements that have forms which break WAL replay (containment/wal-replay.ts). */
+/** Statement kinds with forms that can break WAL replay (see containment/wal-replay.ts). */
 const RISKY: ReadonlySet<string> = new Set(['ALTER TABLE', 'CREATE TYPE', 'COMMENT'])
 
 /**
- * Moves the schema changes of one case out of the write-ahead log of a DuckDB file. This shortens the danger from
- * statements that the user has allowed, and from forms that the guard does not know.
+ * Checkpoints after a case's schema changes, to flush them from a DuckDB file's write-ahead log.
+ * This shortens the window in which a crash is dangerous, for statements that the user allowed and
+ * forms that the guard does not know.
  */
 export class Checkpoints {
-  /** Whether the case may have executed such a statement. */
+  /** Whether the case may have executed a risky statement. */
   isRisky = false
   private isOwed = false
 
   constructor(private readonly checkpointer: () => Promise<Checkpointer>) {}
 
-  /** A checkpoint that is due follows as soon as the session has no open transaction. */
+  /** Call after each statement. Runs a pending checkpoint as soon as the session has no open transaction. */
   async after(sql: string, { outcomes, status }: Reply): Promise<void> {
     const kinds = splitStatements(sql).map(({ text }) => statementKind(text))
     const isNew =
@@ -67,7 +68,7 @@ export class Checkpointer {
         RETRY_WAITS_MS,
       )
     if (!this.failure) return undefined
-    // DuckDB goes on to suggest FORCE CHECKPOINT, which would block other clients.
+    // Keep only the first sentence: DuckDB then suggests FORCE CHECKPOINT, which would block other clients.
     const [reason] = reasonOf(this.failure).split(/\.\s|\n/)
     return `warning: CHECKPOINT failed on ${address} (${reason}), so goldeneye's schema changes are still in the write-ahead log; run CHECKPOINT there when no transaction is open`
   }

@@ -9,12 +9,12 @@ import { whyBehind } from './replay.js'
 
 type Manners = Pick<Profile, 'tables' | 'reads' | 'followers' | 'leaderQuery'>
 
-/** A cluster may need this long to choose its next leader. */
+/** Delays between attempts to find a leader. An election can take as long as their sum. */
 const NEXT_LEADER_WAITS_MS = [0, 250, 500, 1000, 2000, 4000, 8000]
 
-/** The nodes of an endpoint, and which of them is used for what. */
+/** The nodes of an endpoint. Decides which node serves which purpose. */
 export class ClusterNodes {
-  /** Whether a leader was ever found, so that there will be one again. */
+  /** Whether a leader was ever found. If so, it is worth waiting for the next one. */
   private hasLeader = false
 
   constructor(
@@ -27,7 +27,7 @@ export class ClusterNodes {
     return this.areApart ? [this.all[(scope.turn ?? 0) % this.all.length] as PgNode] : this.all
   }
 
-  /** The node on which a case's schema is made and dropped. */
+  /** The node on which a case's schema is created and dropped. */
   async homeOf(scope: Scope): Promise<PgNode> {
     return this.areApart ? (this.having(scope)[0] as PgNode) : this.leader()
   }
@@ -38,9 +38,10 @@ export class ClusterNodes {
   }
 
   /**
-   * With local reads only one node sees a session's writes at once, so all sessions go to the leader, except for those
-   * that may see older states. Where followers take no writes, a session goes to one only if the plan asks for a reader
-   * or for a node by its number. Throws ConnectFailure while no node leads: a follower would refuse all writes.
+   * Picks the node for a session. With local reads, only the leader sees a write immediately, so
+   * all sessions go there unless they may read stale data. If followers are read-only, a session
+   * goes to one only if the plan asks for a reader or for a node by number. Throws ConnectFailure
+   * if a leader is needed and there is none, because a follower would reject all writes.
    */
   async forSession(
     choice: NodeChoice,
@@ -66,12 +67,12 @@ export class ClusterNodes {
     return all[next % all.length] as PgNode
   }
 
-  /** The node that takes writes; the first node where there is none. */
+  /** The node that accepts writes, or the first node if there is no leader. */
   async leader(): Promise<PgNode> {
     return (await this.nextLeader()) ?? (this.all[0] as PgNode)
   }
 
-  /** Where the last leader is gone, waits for the next. */
+  /** Finds the leader. If the previous one is gone, waits for a new one. */
   private async nextLeader(): Promise<PgNode | undefined> {
     const over = this.all[0]?.settings.over
     for (const waitMs of this.hasLeader ? NEXT_LEADER_WAITS_MS : [0]) {
@@ -83,12 +84,18 @@ export class ClusterNodes {
     return undefined
   }
 
-  /** The node that takes writes; undefined while there is none, and the first node where the endpoint cannot tell. */
+  /**
+   * The current leader, or undefined if there is none. Returns the first node if the endpoint
+   * cannot report roles.
+   */
   leaderNow(): Promise<PgNode | undefined> {
     return leaderAmong(this.all, this.manners)
   }
 
-  /** Undefined once all nodes answer, one leads, and on PostgreSQL the others have replayed what that one had. */
+  /**
+   * Returns undefined if all nodes respond, exactly one is the leader, and (on PostgreSQL) the
+   * standbys have caught up with it.
+   */
   async whyUnhealthy(): Promise<string | undefined> {
     const { leaderQuery = 'SELECT true' } = this.manners
     const answers = await Promise.all(
@@ -97,11 +104,11 @@ export class ClusterNodes {
     const lost = answers.find(({ answer }) => answer.kind !== 'rows')
     if (lost) return `${lost.node.address}: ${reasonOf(lost.answer)}`
     if (this.manners.leaderQuery === undefined) return undefined
-    // A leader that was paused takes itself for one until it hears of the next.
+    // A leader that was paused still reports itself as the leader until it learns of its successor.
     const [leader, second] = answers.filter(({ answer }) => saysYes(answer))
     if (!leader) return 'no node leads'
     if (second) return `both ${leader.node.address} and ${second.node.address} lead`
-    // Others than PostgreSQL do not have this function.
+    // Only PostgreSQL has this function.
     const flushed = await leader.node.query('SELECT pg_current_wal_flush_lsn()')
     if (flushed.kind === 'error') return undefined
     const others = this.all.filter((node) => node !== leader.node)
@@ -114,7 +121,7 @@ export class ClusterNodes {
     return reasons.find((reason) => reason !== undefined)
   }
 
-  /** Whether each node has tables of its own. */
+  /** Whether each node has its own, unshared tables. */
   private get areApart(): boolean {
     return this.manners.tables === 'local'
   }

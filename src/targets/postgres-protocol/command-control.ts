@@ -5,11 +5,11 @@ import type { ClusterNodes } from './cluster-nodes.js'
 import { observeFault, type VerifiedAction } from './fault-effect.js'
 import { acceptsClients } from './node-witness.js'
 
-/** The commands of the user's config file that do something to the nodes of a cluster, or ask for them. */
+/** Commands from the user's config file that act on a cluster's nodes or query their state. */
 export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string>>> {
-  /** The address of each node that may be harmed, such as `10.0.0.7:5432`, by its name. */
+  /** The address of each node that may receive faults, such as `10.0.0.7:5432`, by node name. */
   readonly nodes: Readonly<Record<string, string>>
-  /** Prints the name of the node that takes writes. */
+  /** Prints the name of the node that accepts writes. */
   readonly leader?: string
   /** Succeeds once the cluster is healthy. */
   readonly healed?: string
@@ -17,7 +17,7 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   readonly verify?: Readonly<Partial<Record<VerifiedAction, string>>>
 }
 
-/** The command for one node: `{node}`, `{host}` and `{port}` stand for its name and its address. */
+/** Fills the `{node}`, `{host}` and `{port}` placeholders of a command for one node. */
 export function commandFor(command: string, node: string, address: string): string {
   const at = address.lastIndexOf(':')
   const host = address.slice(0, at).replace(/^\[(.*)\]$/, '$1')
@@ -37,7 +37,10 @@ export function actionsOf({
   return new Set(Object.keys(acts) as NodeAction[])
 }
 
-/** What clients of a run may do to a cluster by the user's commands. What those do not tell, its nodes are asked by SQL. */
+/**
+ * Controls a cluster through the user's commands. If a status command is not configured, the nodes
+ * are queried with SQL instead.
+ */
 export function commandControl(commands: NodeCommands, cluster: ClusterNodes): NodeControl {
   const nodes = new Map(Object.entries(commands.nodes))
   const { leader, healed } = commands

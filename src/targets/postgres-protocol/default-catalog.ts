@@ -48,7 +48,7 @@ async function listCatalogs(query: Query, sql: string): Promise<readonly Catalog
   }))
 }
 
-/** BoilStream makes a topic of every table in a database with such a name, and feeds it to others. */
+/** BoilStream turns every table in such a database into a topic that it streams to consumers. */
 const FEEDS_OTHERS = /__stream$/
 
 /** Throws UsageError if dropping a case's schema would not undo the case, or if `scratch` names the wrong database. */

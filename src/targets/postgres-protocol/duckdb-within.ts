@@ -2,15 +2,21 @@ import type { Outcome } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import { duckdbVersionIn } from '../duckdb/version.js'
 
-/** The DuckDB that an endpoint runs, as far as it says so. */
+/** The DuckDB embedded in an endpoint, as far as the endpoint reports it. */
 export interface DuckDBWithin {
   /** Such as `1.4.4`, or `1.6.0-dev123` for a build between two releases. */
   readonly version: string
-  /** The storage version of its file, such as `v1.0.0`, which decides which types it takes. Undefined in memory. */
+  /**
+   * The file's storage version, such as `v1.0.0`, which determines the supported types. Undefined
+   * for an in-memory database.
+   */
   readonly storage?: string
 }
 
-/** `said` is the endpoint's answer to `SELECT version()`, where some name a version of PostgreSQL. */
+/**
+ * `said` is the endpoint's result for `SELECT version()`. Some endpoints report a PostgreSQL
+ * version there.
+ */
 export async function duckdbWithin(
   query: (sql: string) => Promise<Outcome>,
   { said, profile }: { readonly said: string; readonly profile: Profile },
@@ -25,7 +31,7 @@ export async function duckdbWithin(
 const DATABASES = `SELECT coalesce(database_name = current_database(), false)::INTEGER, path, tags['storage_version']
 FROM duckdb_databases() WHERE NOT internal AND type = 'duckdb'`
 
-/** Of the current database; of the only one where the server has another name for it. */
+/** The storage version of the current database, or of the only database if the server renames it. */
 function storageIn(databases: Outcome): string | undefined {
   const rows = cells(databases)
   const current =

@@ -2,22 +2,28 @@ import type { Unknown, Violation } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
 import type { Trouble } from '../until-back.js'
 
-/** Statements of goldeneye's own. The endpoint did not answer the last of them, or broke the protocol in its answer. */
+/**
+ * Internal statements of goldeneye. The last one got no response, or a response that violated the
+ * protocol.
+ */
 export interface UnansweredStatements {
   /** All statements on that connection that may matter for the failure. */
   readonly statements: readonly Statement[]
   readonly outcome: Unknown | Violation
 }
 
-/** What has to happen while an endpoint is used, besides its answers. */
+/** Deadline, failure reporting and restart hooks for an endpoint in use. */
 export interface EndpointCare {
-  /** Once aborted, every connection to the endpoint is cut, and no new one is made. */
+  /**
+   * The run's deadline. Once aborted, all connections to the endpoint are closed and no new ones
+   * are opened.
+   */
   readonly over: AbortSignal | undefined
-  /** Called as soon as an answer is missing, because the endpoint may be gone for good. */
+  /** Called as soon as a response is missing, because the endpoint may never come back. */
   readonly onUnanswered: ((asked: UnansweredStatements) => void) | undefined
-  /** The longest time that an endpoint may be unreachable after it was reached. */
+  /** How long an endpoint that was reachable before may stay unreachable. */
   readonly awayMsMax: number | undefined
-  /** Restarts the endpoint if this trouble needs that, and says whether it did. */
+  /** Restarts the endpoint if the problem requires it. Returns whether it restarted. */
   readonly restart:
     | ((
         endpoint: { readonly host: string; readonly port: number },

@@ -8,7 +8,7 @@ import type { ConnectionSettings } from './settings/connection-settings.js'
 
 export type VerifiedAction = FaultAction | 'upgrade'
 
-/** How long after its command a fault may take to show. */
+/** How long a fault may take to become visible after its command. */
 const EFFECT_WITHIN_MS: Readonly<Record<VerifiedAction, number>> = {
   kill: 5_000,
   pause: 5_000,

@@ -6,13 +6,16 @@ import { CONNECT_TIMEOUT_MS } from './connection/connect.js'
 import { encryptionOf, openTransport } from './connection/transport.js'
 import { addressOf, type ConnectionSettings } from './settings/connection-settings.js'
 
-/** The same servers with a fault. `stop` ends the proxies and leaves the servers as they are. */
+/** Endpoints behind fault-injecting proxies. `stop` stops the proxies and leaves the servers running. */
 export interface FaultyEndpoints {
   readonly endpoints: readonly ConnectionSettings[]
   readonly stop: () => Promise<void>
 }
 
-/** Puts a proxy of this process with a fault before each server. `isStandby` tells which of them are standbys. */
+/**
+ * Starts an in-process proxy that injects the mutant's faults in front of each server. `isStandby`
+ * identifies standbys by index.
+ */
 export async function withFault(
   upstream: readonly ConnectionSettings[],
   mutant: MutantStack,
@@ -39,7 +42,7 @@ export async function withFault(
   }
 }
 
-/** How a client reaches the proxy: on this machine and not encrypted. The proxy encrypts what it sends to the server. */
+/** Clients reach the proxy over unencrypted loopback. The proxy handles TLS to the server. */
 function reachedPlainly(settings: ConnectionSettings): ConnectionSettings {
   return {
     ...settings,
@@ -76,7 +79,7 @@ async function faultyServer(
 
 async function connected(settings: ConnectionSettings, isCancel: boolean): Promise<Socket> {
   const { connectTimeoutMs = CONNECT_TIMEOUT_MS } = settings
-  // A cancel has to get through even when the time of the run is over.
+  // A cancel request must get through even after the run's deadline.
   const reached = { ...settings, over: undefined }
   // Cancel requests are unencrypted (connection/cancel.ts).
   const isPlain = isCancel && settings.sslNegotiation !== 'direct'

@@ -27,7 +27,7 @@ export class GlobalSettings {
         [...(await readValues(node))].filter(
           ([name, value]) => saved.has(name) && saved.get(name) !== value,
         )
-      // RESET comes first, because DuckDB cannot read back every value that it prints.
+      // Try RESET first, because DuckDB cannot parse every value that it prints.
       for (const [name] of await changed())
         await node.query(`RESET GLOBAL ${quoteIdentifier(name)}`)
       for (const [name] of await changed())

@@ -1,17 +1,20 @@
 import type { Outcome, Unknown } from '../../model/outcome.js'
 
-/** After this error DuckDB answers every statement with it, until its process is started again. */
+/** Once invalidated, DuckDB returns this error for every statement until its process restarts. */
 const INVALIDATED = /database has been invalidated/
 
-/** Only these errors may invalidate a database. A server may put words of its own before them. */
+/** Only these errors can invalidate a database. A server may add its own prefix. */
 const INTERNAL = /\b(?:INTERNAL|FATAL) Error: /
 
-/** How the error after an invalidation repeats the one that caused it. */
+/** Extracts the original error, which later errors quote after an invalidation. */
 const ORIGINAL = /Original error: "?([^\n]+?)"?\s*$/m
 
 const CRASH = { kind: 'unknown', reason: 'crash', isInvalidated: true } as const
 
-/** An endpoint whose database is invalidated still listens, but has crashed for everybody, so that is the outcome. */
+/**
+ * Returns a crash outcome if the error invalidated the database. The endpoint still listens, but is
+ * unusable for all clients.
+ */
 export async function crashOfDatabase(
   outcome: Outcome | undefined,
   ask: (sql: string) => Promise<Outcome>,
@@ -25,7 +28,7 @@ export async function crashOfDatabase(
   return { ...CRASH, detail: `its database was invalidated by ${said}` }
 }
 
-/** What an error means that says that the database was invalidated before; undefined for any other error. */
+/** Returns a crash outcome if the message says that the database was already invalidated. */
 export function earlierCrashIn(message: string): Unknown | undefined {
   if (!INVALIDATED.test(message)) return undefined
   const [said] = message.split('\n', 1)

@@ -36,7 +36,7 @@ export class NodeWitness {
     return !isSuccess(await this.query('SELECT 1', timeoutMs))
   }
 
-  /** Whether the server announced an orderly shutdown in PostgreSQL's words. A killed process announces nothing. */
+  /** Whether the server sent PostgreSQL's message for an orderly shutdown. A killed process sends nothing. */
   get sawCleanShutdown(): boolean {
     return /due to administrator command/.test(this.link.death ?? '')
   }

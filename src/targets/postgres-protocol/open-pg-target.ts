@@ -18,7 +18,7 @@ import { CANCEL_GRACE_MS, PgTarget, type PgTargetOptions } from './pg-target.js'
 import { probeNode, without } from './probe-node.js'
 import { recognised } from './recognise.js'
 
-/** Connects to every endpoint. Throws UsageError, one sentence and a hint, when one cannot be used. */
+/** Connects to every endpoint. Throws UsageError with a hint if one cannot be used. */
 export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> {
   assert(options.endpoints.length > 0, 'a target needs an endpoint')
   const profile =

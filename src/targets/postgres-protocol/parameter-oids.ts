@@ -10,21 +10,24 @@ const OIDS = {
   ...oidsOf('VARCHAR', 'UUID', 'BLOB'),
 }
 
-/** A parameter as it is bound: the OID of its type, 0 where the server is to infer it, and the value. */
+/** A bound parameter: its type OID (0 lets the server infer the type) and its value. */
 export interface WireParameter {
   readonly oid: number
   readonly text: string | null
-  /** The value in binary format. Where it is defined, it is sent instead of the text. */
+  /** The value in binary format. If set, it is sent instead of the text. */
   readonly bytes?: Buffer
 }
 
 export interface ParameterBinding {
   readonly format: 'text' | 'binary'
-  /** The numbers of the parameters that the statement casts, from 1. */
+  /** The 1-based numbers of the parameters that the statement casts. */
   readonly cast: ReadonlySet<number>
 }
 
-/** The n-th parameter, from 1. A binary format wider than the type (int2 for a TINYINT) is right only in a cast. */
+/**
+ * Encodes parameter `n` (1-based). A binary format wider than the type (int2 for TINYINT) is used
+ * only if the statement casts the parameter.
+ */
 export function wireParameter(
   parameter: Parameter,
   n: number,
@@ -36,7 +39,10 @@ export function wireParameter(
   return { oid: binary.oid, text, bytes: binary.bytes ?? undefined }
 }
 
-/** Whether any parameter is sent with the OID 0, because the protocol has no type for it or the driver names none. */
+/**
+ * Whether any parameter is sent with OID 0, because the protocol has no such type or the driver
+ * declares none.
+ */
 export function hasUndeclared({ sql, params, wire }: Statement): boolean {
   const binding = { format: wire?.parameters ?? 'text', cast: castParameters(sql) } as const
   return params.some(
@@ -55,7 +61,10 @@ export function castParameters(sql: string): ReadonlySet<number> {
   return cast
 }
 
-/** The server infers a type without an exact counterpart from the casts. A bytea is written unlike DuckDB's BLOB. */
+/**
+ * A type without an exact PostgreSQL equivalent gets OID 0, so the server infers it from casts.
+ * BLOB text is converted to bytea syntax.
+ */
 function textParameter({ type, text }: Parameter): WireParameter {
   const oid = OIDS[type] ?? 0
   if (type !== 'BLOB' || text === null) return { oid, text }

@@ -9,7 +9,7 @@ import { type StartedConnection, startUp } from './connection/start-up.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 import { TransactionWatch } from './transaction-watch.js'
 
-/** The timers of one statement, and the cancel requests that they have sent. Whoever makes it must stop it. */
+/** The timers of one statement and the cancel requests that they sent. The creator must call `stop`. */
 class StatementTimers {
   private readonly timers: NodeJS.Timeout[] = []
   private readonly requests: Promise<void>[] = []
@@ -25,7 +25,10 @@ class StatementTimers {
     this.requests.push(this.requestCancel())
   }
 
-  /** Repeats the request after each wait, because PostgreSQL ignores one that comes between two messages. */
+  /**
+   * Repeats the request after each delay, because PostgreSQL ignores one that arrives between two
+   * messages.
+   */
   cancelAndRetry([waitMs, ...later]: readonly number[]): void {
     const request = this.requestCancel().then(() => {
       if (waitMs !== undefined && !this.isStopped)
@@ -42,31 +45,37 @@ class StatementTimers {
   }
 }
 
-/** Milliseconds after which a cancel that a plan wants is requested again. */
+/** Delays in milliseconds before a plan's cancel request is repeated. */
 const CANCEL_AGAIN_MS = [500, 2000]
-/** An answer that keeps coming may take this many time limits. Then it is one without end. */
+/** A response that keeps making progress may take this many timeouts. After that it counts as endless. */
 const LIMITS_MAX = 10
-/** How often an answer is checked for new rows within one time limit. */
+/** How many times per timeout a response is checked for new rows. */
 const TICKS_IN_LIMIT = 10
-/** A server may say nothing until all statements of a text are done, so this number of them share one time limit. */
+/**
+ * A server may stay silent until a whole multi-statement string is done, so the timeout applies per
+ * this many statements.
+ */
 const STATEMENTS_IN_LIMIT = 200
 
 const hasMore = ({ text }: WireStatement, count: number) => splitStatements(text).length > count
 
-/** Bind counts its parameters in two bytes. */
+/** Bind stores its parameter count in two bytes. */
 const PARAMETERS_MAX = 65_535
 
 export interface RunLimits {
   readonly timeoutMs: number
-  /** How long a cancelled statement may take to stop before the connection is cut. */
+  /** How long a canceled statement may take to stop before the connection is closed. */
   readonly cancelGraceMs: number
-  /** Once aborted, the time is over at once. */
+  /** Aborting it triggers the timeout immediately. */
   readonly signal?: AbortSignal
 }
 
-/** One connection to one endpoint. Every statement gets a reply: the endpoint's answer, or that it is unknown. */
+/**
+ * One connection to one endpoint. Every statement gets a reply: the endpoint's response or an
+ * `unknown` outcome.
+ */
 export class PgLink {
-  /** One statement at a time: when the connection dies, only one is lost, and those that wait are not sent. */
+  /** Serializes statements, so that a dying connection loses only one and queued ones are never sent. */
   private last: Promise<unknown> = Promise.resolve()
   readonly transaction = new TransactionWatch()
   /** Set behind a pooler in session mode, which may be configured not to reset connections. */
@@ -100,7 +109,10 @@ export class PgLink {
     return this.started.connection.notices.map((notice) => withoutSecret(notice, password, []))
   }
 
-  /** When no more of the answer has come for `timeoutMs`, the statement is cancelled; if it does not stop, the connection is cut. Never throws. */
+  /**
+   * Runs a statement. If the response makes no progress for `timeoutMs`, cancels the statement, and
+   * closes the connection if that does not stop it. Never throws.
+   */
   run(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
     const reply = this.last.then(async () =>
       withoutPassword(await this.runAlone(statement, limits), statement, this.settings),
@@ -158,7 +170,7 @@ export class PgLink {
     })
   }
 
-  /** Sends one statement of this program's own as a simple query, and returns its last outcome. */
+  /** Sends one of goldeneye's internal statements as a simple query, and returns its last outcome. */
   async query(text: string, limits: RunLimits): Promise<Outcome> {
     const reply = await this.run({ text, delivery: 'simple', parameters: [] }, limits)
     return reply.outcomes.at(-1) ?? { kind: 'done', affected: undefined }
@@ -177,7 +189,7 @@ export class PgLink {
     await connection.close()
   }
 
-  /** Returns when the endpoint is done with the request, so that it cannot hit the next statement. */
+  /** Resolves once the endpoint has processed the request, so that it cannot hit the next statement. */
   async cancel(): Promise<void> {
     const { key, isTls } = this.started
     if (key) await requestCancel(this.settings, key, isTls)
@@ -197,7 +209,7 @@ function refused(message: string): WireReply {
   return { outcomes: [{ kind: 'error', errorClass: 'parser', message }], status: undefined }
 }
 
-/** The answer came after the timeout, so it is not known whether the statement has done all its work. */
+/** The response arrived after the timeout, so it is unknown whether the statement took full effect. */
 function cancelled(reply: WireReply, late: Unknown): WireReply {
   const outcome = { ...late, detail: `${late.detail}; cancelled` }
   return { ...reply, outcomes: [...reply.outcomes.slice(0, -1), outcome] }

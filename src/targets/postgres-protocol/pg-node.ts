@@ -17,37 +17,46 @@ import {
   sharedTransaction,
 } from './shared-session.js'
 
-/** The time limit for this program's own statements. */
+/** The timeout for goldeneye's internal statements. */
 const OWN_TIMEOUT_MS = 30_000
-/** How long an endpoint is left alone that has not answered: each statement could take the whole limit again. */
+/**
+ * How long to stop querying an endpoint that did not respond. Otherwise each statement could take
+ * the full timeout again.
+ */
 const LEFT_ALONE_MS = 5_000
 
-/** If one connection is open and another takes longer than this, the endpoint is waiting for the first to end. */
+/**
+ * If a second connection takes longer than this to open, the endpoint is assumed to be waiting for
+ * the first to close.
+ */
 const BESIDE_TIMEOUT_MS = 5_000
 
 const KNOCK_TIMEOUT_MS = 2_000
 const SET_ZONE = "SET TimeZone = 'UTC'"
 
-/** The connections for this program's own statements, by the address of their endpoint. */
+/** The connections for goldeneye's internal statements, by endpoint address. */
 const ownLinks = new Map<string, readonly PgLink[]>()
 
-/** One endpoint, with a connection for this program's own statements that is opened again after it was lost. */
+/** One endpoint, with a connection for goldeneye's internal statements that is reopened if it is lost. */
 export class PgNode {
   readonly address: string
   private link: PgLink | undefined
-  /** So that several who ask at once share one connection, and none stays open behind. */
+  /** The pending connection attempt. Concurrent callers share it, so that no connection leaks. */
   private opening: Promise<PgLink> | undefined
   private isNarrow_ = false
-  /** The connections that others got from here, until their transactions have ended. */
+  /** The connections handed out by this node, tracked until their transactions have ended. */
   private readonly given = new Set<PgLink>()
-  /** Whether a session has ended that may have left all clients in a database of its case. */
+  /**
+   * Whether a closed session ran USE, which on a shared session may leave all clients in the case's
+   * database.
+   */
   private mayBeMoved = false
-  /** Set after a statement that was not answered. */
+  /** Set after a statement got no response. */
   private silent: { readonly outcome: Outcome; readonly untilMs: number } | undefined
   readonly limits: RunLimits
-  /** Aborted when this node is not needed any more, so that no login outlives it. */
+  /** Aborted when the node is closed, so that no pending login outlives it. */
   private readonly closing = new AbortController()
-  /** Set while nodes are made to fail, when a missing answer is no news. */
+  /** Set during fault injection, when missing responses are expected. */
   mayFail = false
   /** Known after the first connection. */
   pooler: Pooler | undefined
@@ -81,13 +90,16 @@ export class PgNode {
     return this.link
   }
 
-  /** From now on connections are set up as this profile has it. */
+  /** Uses this profile's session setup for all future connections. */
   async setUpAs(profile: Profile): Promise<void> {
     this.profile = profile
     await this.link?.close()
   }
 
-  /** Whether the endpoint has no room for this program's own connection beside others. It is then closed for them. */
+  /**
+   * Whether the endpoint lacks room for the internal connection alongside others. If so, it is
+   * closed before another opens.
+   */
   get isNarrow(): boolean {
     return this.isNarrow_
   }
@@ -97,7 +109,7 @@ export class PgNode {
     return this.pooler?.mode === 'transaction'
   }
 
-  /** Opens a new connection and sends the profile's set-up statements. Throws ConnectFailure. */
+  /** Opens a new connection and sends the profile's setup statements. Throws ConnectFailure. */
   async connect(startup?: ConnectionSettings['startup']): Promise<PgLink> {
     await this.endLeft()
     try {
@@ -115,7 +127,7 @@ export class PgNode {
       const link = await this.openDetected(startup)
       if (this.isPooled) return link
       await noteSettings(this, (sql) => this.askFirst(link, sql, BESIDE_TIMEOUT_MS))
-      // A server may close the connection at a function that it does not have.
+      // A server may close the connection when a query calls a function that it lacks.
       return this.setUp(link.death === undefined ? link : await this.opened({ startup }))
     }
     if (!this.isNarrow_) {
@@ -155,7 +167,10 @@ export class PgNode {
     }
   }
 
-  /** One attempt to connect, whatever happened to earlier ones. Gives the answer where the set-up is refused. */
+  /**
+   * Makes a single connection attempt, ignoring earlier failures. Returns the outcome instead of a
+   * connection if a setup statement fails.
+   */
   async attempt(onConnected: () => void): Promise<PgLink | Outcome> {
     const link = this.noted(await this.openLink(this.settings))
     onConnected()
@@ -174,7 +189,10 @@ export class PgNode {
     return link
   }
 
-  /** Ends the transactions of lost connections, which keep others out where all clients share a session. */
+  /**
+   * Rolls back the transactions of lost connections. If all clients share one session, these would
+   * block the others.
+   */
   private async endLeft(): Promise<void> {
     const gone = [...this.given].filter(({ death }) => death !== undefined)
     for (const link of gone) this.given.delete(link)
@@ -185,7 +203,10 @@ export class PgNode {
     if (kind !== 'none') await rollBackShared(this.settings)
   }
 
-  /** Not for the sessions of a case: that one of them finds the database of another is a fault, and must show. */
+  /**
+   * Restores the default database before internal statements only. If a case's session ends up in
+   * another case's database, that is a bug and must stay visible.
+   */
   private async moveBack(): Promise<void> {
     if (!this.mayBeMoved) return
     this.mayBeMoved = false
@@ -193,13 +214,19 @@ export class PgNode {
     await restoreSettings(this, false)
   }
 
-  /** Where clients share sessions, an aborted transaction refuses every new client. Returns true if it has ended one. */
+  /**
+   * Rolls back an aborted transaction on a shared session, which would make every new client fail.
+   * Returns true if there was one.
+   */
   async endAborted(): Promise<boolean> {
     const { kind } = await sharedTransaction(this.settings)
     return kind === 'aborted' && (await rollBackShared(this.settings)) !== undefined
   }
 
-  /** Closes all own connections, because some servers keep what a session has changed as long as one is open. */
+  /**
+   * Closes all internal connections, because some servers keep a session's changes for as long as
+   * any connection is open.
+   */
   private async leave(): Promise<void> {
     const links = ownLinks.get(this.address) ?? []
     ownLinks.delete(this.address)
@@ -214,7 +241,10 @@ export class PgNode {
     return openingsOf(this.settings).open(() => this.openLink(settings))
   }
 
-  /** An endpoint that still listens only refuses to answer; one that is gone was ended by this statement. */
+  /**
+   * Runs a setup query. A missing response is reported only if the endpoint is down, which means
+   * that this statement crashed it.
+   */
   private async askFirst(link: PgLink, sql: string, timeoutMs = OWN_TIMEOUT_MS): Promise<Outcome> {
     const answer = await link.query(sql, { ...this.limits, timeoutMs })
     return answer.kind === 'unknown' && (await this.isDown()) ? this.reported(sql, answer) : answer
@@ -244,7 +274,7 @@ export class PgNode {
     return link
   }
 
-  /** Sends one statement of this program's own. The outcome is `unknown` where the node cannot be reached. */
+  /** Sends one of goldeneye's internal statements. The outcome is `unknown` if the node is unreachable. */
   async query(sql: string): Promise<Outcome> {
     if (this.silent && performance.now() < this.silent.untilMs) return this.silent.outcome
     const startedMs = performance.now()
@@ -309,12 +339,15 @@ interface HowToOpen {
   readonly timeoutMs?: number
 }
 
-/** Whether an endpoint takes no more connections for now. Some let the next client wait without an answer. */
+/**
+ * Whether the endpoint currently accepts no more connections. Some endpoints just leave the next
+ * client waiting.
+ */
 export function isFull(error: unknown): boolean {
   return error instanceof ConnectFailure && ['crowded', 'starting'].includes(error.obstacle ?? '')
 }
 
-/** Why an outcome is no success, in words. */
+/** Describes why an outcome is not a success. */
 export function reasonOf(outcome: Outcome): string {
   if (outcome.kind === 'error') return outcome.message
   if (outcome.kind === 'violation') return `it breaks the protocol: ${outcome.what}`

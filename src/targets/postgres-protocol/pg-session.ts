@@ -14,49 +14,52 @@ import { crashOfDatabase } from './invalidated.js'
 import { castParameters, wireParameter } from './parameter-oids.js'
 import type { PgLink } from './pg-link.js'
 
-/** What a session needs of its target. Where no connection could be made, `link` is the reason as a sentence. */
+/** What a session needs from its target. If the connection failed, `link` is the error message. */
 export interface PgSessionHost {
   readonly link: PgLink | string
-  /** The endpoint has no room for this session beside the others. Its statements are not sent, so none is lost. */
+  /**
+   * The endpoint's connection limit excluded this session. Its statements count as not sent instead
+   * of lost.
+   */
   readonly isNotLetIn?: boolean
   /** The endpoint that this session is pinned to. */
   readonly node: string
   readonly binder: Binder
   readonly containment: Containment
   readonly cancelGraceMs: number
-  /** Set where the endpoint's database may be a file that belongs to others. */
+  /** Set if the endpoint's database may be a file that goldeneye does not own. */
   readonly checkpoints?: Checkpoints
   /** Set on a server that goldeneye started, where a case may change global settings. */
   readonly globals?: GlobalSettings
   /** Each transaction may run on a different server connection, which other clients use too. */
   readonly isPooled?: boolean
   readonly onClose: () => void
-  /** Only called when somebody asks for it: a storm opens thousands of sessions. */
+  /** Computed lazily, because a connection storm opens thousands of sessions. */
   readonly shell?: () => Shell
-  /** Whether the PostgreSQL form of a statement is sent, where it has one. */
+  /** Whether to send a statement's PostgreSQL variant, if it has one. */
   readonly wantsPostgresWords?: boolean
-  /** The session sends what a driver does, which knows only PostgreSQL. */
+  /** The session imitates a driver, so it sends PostgreSQL variants of statements. */
   readonly isDriver?: boolean
-  /** The endpoint lets this user create no schema, so statements that name something there are not sent. */
+  /** The user cannot create schemas, so statements that need the case's schema are not sent. */
   readonly hasNoPlace?: boolean
-  /** The session has the endpoint's own default schema, and gets it back with DISCARD ALL. */
+  /** The session uses the endpoint's default schema, which DISCARD ALL restores. */
   readonly isBare?: boolean
   /** Every name is sent with its schema, because the endpoint may change the search path at any time. */
   readonly isMoved?: boolean
   /** Shared by the sessions of a case. */
   readonly room?: DiskSpace
-  /** Waited for before each statement. */
+  /** Awaited before each statement. */
   readonly catchUp?: CatchUp
 }
 
-/** Makes nodes that lag show all that was acknowledged. */
+/** Waits for lagging nodes to apply all acknowledged writes. */
 export interface CatchUp {
-  /** Gives the reason where a node does not catch up: then nobody knows what a statement would have shown. */
+  /** Returns the reason if the node does not catch up. The statement's outcome is then unknown. */
   readonly wait: (address: string) => Promise<string | undefined>
   readonly close: () => Promise<void>
 }
 
-/** Whether the disk of the endpoint has room for what a case makes. */
+/** Tracks whether the endpoint's disk filled up during a case. */
 export interface DiskSpace {
   /** The first error that reported a full disk. Later errors of the case may be its consequences. */
   full?: Outcome
@@ -67,7 +70,10 @@ const NO_PLACE = {
   because: 'it needs a schema of the case, and the endpoint lets this user create none',
 } as const
 
-/** One connection to one node of a cluster. A session whose connection could not be made answers `unknown`. */
+/**
+ * One connection to one node of a cluster. If the connection failed, every statement gets an
+ * `unknown` outcome.
+ */
 export class PgSession implements Session {
   private readonly names = new Map<string, Pick<PreparedName, 'name' | 'columns'>>()
   private nameCount = 0
@@ -114,7 +120,10 @@ export class PgSession implements Session {
     return this.guard.asWritten(sql, binder.redactReply(reply))
   }
 
-  /** Names stay bare only in a database of the case. The server is asked each time, because it may move a session. */
+  /**
+   * Leaves names unqualified only if the session is in one of the case's databases. The server may
+   * move a session, so this is verified before each write.
+   */
   private async textFor(
     { sql, unqualified, changes }: ContainedStatement,
     limits: Limits,
@@ -143,7 +152,7 @@ export class PgSession implements Session {
     this.remember(wire, reply)
     // These also remove the prepared statements of this session.
     if (/\b(?:DISCARD|DEALLOCATE)\s+ALL\b/i.test(wire.text)) this.names.clear()
-    // DISCARD ALL also resets the search path, and then the session would find functions of the user.
+    // DISCARD ALL also resets the search path, which would expose the user's functions to the session.
     if (/\bDISCARD\s+ALL\b/i.test(wire.text) && reply.status === 'I' && !this.host.isBare) {
       const text = `SET search_path = ${quoteString(this.host.binder.bind('${schema}'))}`
       await link.query(text, within)
@@ -195,7 +204,10 @@ export class PgSession implements Session {
     return { ...sent, delivery: 'prepared', prepared: { name, isParsed: false } }
   }
 
-  /** A name is used again only after a success: after an error nobody knows whether the server has parsed it. */
+  /**
+   * A prepared statement is reused only after a success, because after an error the server may not
+   * have parsed it.
+   */
   private remember(wire: WireStatement, reply: WireReply): void {
     if (!wire.prepared || wire.prepared.isParsed || reply.status === undefined) return
     if (!reply.outcomes.every(isSuccess)) return
@@ -215,7 +227,7 @@ function withoutNamedStatement(one: Statement): Statement {
   }
 }
 
-/** The answer to every statement of a session that could not be opened. */
+/** The outcome of every statement in a session that could not be opened. */
 function notOpened(detail: string): Outcome {
   return { kind: 'unknown', reason: 'connection-lost', detail, isSent: false, isOpened: false }
 }

@@ -41,24 +41,24 @@ export interface PgTargetOptions {
   readonly name: string
   /** One or several endpoints of one cluster. */
   readonly endpoints: readonly ConnectionSettings[]
-  /** A profile, or the name of one. For `generic` the endpoint is probed, and PgTarget.profile has the result. */
+  /** A profile or its name. With `generic`, the endpoint is probed and PgTarget.profile holds the result. */
   readonly profile: Profile | string
-  /** Where `${dir:x}` is; undefined where no place is known, and then nothing is attached from files. */
+  /** The folder that `${dir:x}` resolves to. If undefined, no database files are attached. */
   readonly files: FilesDirectory | undefined
   readonly secrets?: SecretSource
-  /** What plans may do outside their own schemas; by default what is right for a server that others use. */
+  /** What plans may do outside their own schemas. Defaults to the rules for a shared server. */
   readonly containment?: ContainmentRules
-  /** How long a cancelled statement may take to stop before the connection is cut; 1000 by default. */
+  /** How long a canceled statement may take to stop before the connection is closed. Defaults to 1000. */
   readonly cancelGraceMs?: number
-  /** The name of what probing makes and drops; `goldeneye_probe_<pid>` by default. */
+  /** The name of the objects that probing creates and drops. Defaults to `goldeneye_probe_<pid>`. */
   readonly probeName?: string
-  /** What the servers use, where this process has started them. */
+  /** Reports the servers' resource usage, if this process started them. */
   readonly usage?: () => ProcessUsage | undefined
-  /** What may be done to the nodes. */
+  /** Creates the control that injects faults into the nodes. */
   readonly control?: (nodes: ClusterNodes) => NodeControl
-  /** Waited for before statements, where nodes may lag and the reads of plans must not show it. */
+  /** Awaited before each statement, if nodes may lag and the plan must not see stale data. */
   readonly catchUp?: CatchUp
-  /** For an endpoint that others use: it is checked before anything is made there. */
+  /** Set for a shared endpoint, which is checked before anything is created there. */
   readonly check?: EndpointCheck
   /** The database that the user declared disposable. */
   readonly scratch?: string
@@ -67,16 +67,19 @@ export interface PgTargetOptions {
 }
 
 export const CANCEL_GRACE_MS = 1000
-/** Milliseconds between attempts to reach a lost endpoint. After the last one it is lost for good. */
+/**
+ * Delays in milliseconds between attempts to reach a lost endpoint. After the last one, the target
+ * is lost.
+ */
 const RETRY_WAITS_MS = [0, 100, 200, 400, 800, 1600, 3200]
 
-/** An endpoint that cannot cancel would add the whole grace period to each hang. */
+/** Shortens the grace period for an endpoint that cannot cancel, because every hang would use all of it. */
 const graceOf = ({ capabilities }: Profile) =>
   CANCEL_GRACE_MS / (capabilities.has('cancel') ? 1 : 5)
 
 const isOwnScope = (schema: string) => /^goldeneye_[a-z0-9_]+$/.test(schema)
 
-/** The options, and what the endpoint has answered. */
+/** The options, plus what was learned from the endpoint. */
 type OpenedOptions = PgTargetOptions & {
   readonly profile: Profile
   readonly version: string
@@ -84,9 +87,9 @@ type OpenedOptions = PgTargetOptions & {
   readonly duckdb: DuckDBWithin | undefined
   readonly reader: StatementReader
   readonly containment: ContainmentRules
-  /** The endpoint's error where cases can have no schema. */
+  /** The endpoint's error if case schemas cannot be created. */
   readonly noSchema: Failure | undefined
-  /** Whether it has created the schema in spite of that error. */
+  /** Whether the endpoint created the schema despite that error. */
   readonly isCreated: boolean
   /** Whether the database is a DuckDB file that outlives the run. */
   readonly isInFile: boolean
@@ -99,7 +102,7 @@ interface OpenScope {
   readonly globals: GlobalSettings | undefined
   readonly sessions: Set<PgSession>
   readonly room: DiskSpace
-  /** Sessions that were opened so far; `any` and `follower` take the nodes in turn. */
+  /** The number of sessions opened so far. `any` and `follower` use it for round robin. */
   opened: number
 }
 
@@ -107,7 +110,7 @@ type PgSessionStart = Pick<PgSessionHost, 'link' | 'isNotLetIn' | 'isBare'> & {
   readonly driver?: Driver
 }
 
-/** A connection that was not made, because the time of the run was over. */
+/** The outcome of a connection attempt that the run's deadline interrupted. */
 const CUT: Outcome = {
   kind: 'unknown',
   reason: 'timeout',
@@ -116,7 +119,7 @@ const CUT: Outcome = {
   isCut: true,
 }
 
-/** A connection that was not made, as an answer of the endpoint. */
+/** Converts a failed connection attempt to an outcome. */
 function refusalOf({ message, sqlstate, obstacle }: ConnectFailure): Outcome {
   if (obstacle === 'banned') return { kind: 'error', errorClass: 'not-sent', message }
   if (sqlstate !== undefined) {
@@ -129,7 +132,7 @@ function refusalOf({ message, sqlstate, obstacle }: ConnectFailure): Outcome {
   return { kind: 'unknown', reason: 'connection-lost', detail, isSent: false }
 }
 
-/** A cluster, or one server, behind the PostgreSQL protocol. */
+/** A cluster or single server that speaks the PostgreSQL protocol. */
 export class PgTarget implements Target {
   readonly facts: TargetFacts
   readonly control: NodeControl | undefined
@@ -173,7 +176,7 @@ export class PgTarget implements Target {
     return !this.options.profile.capabilities.has('optimistic-writes')
   }
 
-  /** The profile that was given, or what probing found out about a generic endpoint. */
+  /** The given profile, or the probed one for a generic endpoint. */
   get profile(): Profile {
     return this.options.profile
   }
@@ -182,7 +185,7 @@ export class PgTarget implements Target {
     return this.options.duckdb
   }
 
-  /** What the endpoint does not allow, and what would help, as sentences for people. */
+  /** User-facing messages about what the endpoint does not allow, and how to fix it. */
   get restrictions(): readonly string[] {
     const { address, settings, isNarrow, pooler } = this.nodes.all[0] as PgNode
     return restrictionsOf({ ...this.options, address, user: settings.user, isNarrow, pooler })
@@ -200,17 +203,17 @@ export class PgTarget implements Target {
     const over = this.nodes.all[0]?.settings.over
     let outcome: Outcome | undefined
     for (const waitMs of RETRY_WAITS_MS) {
-      // Once the time of the run is over, the endpoint is not waited for.
+      // Stop waiting for the endpoint after the run's deadline.
       await pause(waitMs, undefined, { signal: over }).catch(() => undefined)
       if (outcome && over?.aborted) break
       const node = await this.nodes.homeOf(scope)
       const send = (sql: string) => node.query(sql)
-      // A case without a schema needs an answer, too: a server that has ended would fail each of its statements.
+      // Check the server even without a schema: if it has exited, every statement of the case would fail.
       outcome = await (this.hasSchemas ? this.schemas.create(scope.schema, send) : send('SELECT 1'))
       if (!this.hasSchemas && outcome.kind !== 'unknown') return
       if (isSuccess(outcome)) return this.findHome(scope, node)
       if (outcome.kind === 'error' && !(await node.endAborted())) break
-      // Only a new start of the server helps, and whoever calls decides how long to wait for one.
+      // Only a server restart helps. The caller decides how long to wait for it.
       if (outcome.kind === 'unknown' && outcome.isInvalidated) break
     }
     throw new TargetLost(this.options.name, outcome ? reasonOf(outcome) : 'no answer')
@@ -234,7 +237,7 @@ export class PgTarget implements Target {
   async open(choice: NodeChoice, scope: Scope, driver?: Driver): Promise<PgSession> {
     this.guard(scope)
     const open = this.scopeOf(scope)
-    // Counted before the first await, because the sessions of a plan are opened at once.
+    // Increment before the first await, because a plan's sessions are opened concurrently.
     const opened = open.opened++
     try {
       const node = await this.nodes.forSession(choice, { opened, mayLag: false }, scope)
@@ -289,7 +292,7 @@ export class PgTarget implements Target {
       hasNoPlace: !this.hasSchemas,
       isMoved: this.options.profile.movesSessions,
       room: open.room,
-      // A client that connects by itself waits for no node, because it measures how long the endpoint takes.
+      // A bare session does not wait for lagging nodes, because it measures the endpoint's latency.
       catchUp: isBare ? undefined : this.options.catchUp,
     })
     open.sessions.add(session)
@@ -332,7 +335,7 @@ export class PgTarget implements Target {
     await open?.checkpoints?.afterCleanup()
   }
 
-  /** Keeps everything where it is: nothing is dropped, and the folders that this process made stay. */
+  /** Closes the scope's sessions but leaves its objects and folders in place. */
   async keep(scope: Scope): Promise<Kept> {
     const open = this.scopes.get(scope.schema)
     await Promise.all([...(open?.sessions ?? [])].map((session) => session.close()))
@@ -364,7 +367,7 @@ export class PgTarget implements Target {
     await this.options.catchUp?.close()
   }
 
-  /** Without schemas, only cases that make nothing can run. */
+  /** Without schemas, only cases that create nothing can run. */
   private get hasSchemas(): boolean {
     return this.profile.capabilities.has('schemas')
   }
@@ -394,7 +397,7 @@ export class PgTarget implements Target {
     return scope
   }
 
-  /** A connection in the scope's schema, or the reason why there is none. */
+  /** Opens a connection in the scope's schema, or returns the reason why it failed. */
   private async linkTo(
     node: PgNode,
     { schema }: Scope,

@@ -59,7 +59,10 @@ async function isPgBouncer(settings: ConnectionSettings): Promise<boolean> {
   }
 }
 
-/** Whether each client provably keeps a server connection to itself. Each asks twice in a row, to expose round robin. */
+/**
+ * Whether each client provably has a dedicated server connection. Each queries twice in a row, to
+ * expose round robin.
+ */
 async function keepConnections(
   [first, second]: readonly [PgLink, PgLink],
   sql: string,

@@ -9,10 +9,16 @@ import { isFull, type PgNode } from './pg-node.js'
 import { PgSession } from './pg-session.js'
 import { ProbeSession } from './probe-session.js'
 
-/** A path that an endpoint refuses, or makes below its own working directory. Only a replayed case can ask for it. */
+/**
+ * A fallback path that an endpoint rejects, or creates under its working directory. Only a replayed
+ * case can use it.
+ */
 export const NO_FILES: FilesDirectory = { kind: 'endpoint', directory: '.' }
 
-/** On connections that are closed afterwards, so that nothing of the probe stays. What it makes is called `name`. */
+/**
+ * Probes a node's capabilities on temporary connections, so that no session state remains. The
+ * probe's objects are named `name`.
+ */
 export async function probeNode(
   node: PgNode,
   { name, ...options }: Pick<ProfileProbeConnection, 'name' | 'files' | 'skipsCancel'>,

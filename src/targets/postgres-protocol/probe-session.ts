@@ -7,13 +7,16 @@ import { ConnectFailure } from './connection/connect-failure.js'
 import type { EndpointCare } from './endpoint-care.js'
 import { isFull } from './pg-node.js'
 
-/** An endpoint answers a probe's statement at once, or never. */
+/** A short timeout is enough: an endpoint responds to a probe statement either immediately or never. */
 const ASK_TIMEOUT_MS = 10_000
 
-/** Sends the next statement on a new connection where one has ended the last: the endpoint may answer all others. */
+/**
+ * A session that reconnects if a statement kills its connection, because the endpoint may still
+ * handle other statements.
+ */
 export class ProbeSession {
   private session: Session | undefined
-  /** Whether the endpoint has accepted a connection before. Then a refusal is temporary, and is waited out. */
+  /** Whether the endpoint has accepted a connection before. If so, a rejection is treated as temporary. */
   private isKnown = false
   private sent: Statement[] = []
 
@@ -22,7 +25,7 @@ export class ProbeSession {
     private readonly care: Partial<EndpointCare> & { readonly host: string; readonly port: number },
   ) {}
 
-  /** Throws ConnectFailure where the endpoint does not come back. */
+  /** Throws ConnectFailure if the endpoint does not come back. */
   async ask(question: Statement, timeoutMs?: number): Promise<Reply> {
     this.session ??= await this.open()
     this.sent.push(question)
@@ -35,7 +38,7 @@ export class ProbeSession {
       if (reply.status === undefined) await this.close()
       return reply
     }
-    // Some statements test waiting and cancelling, so their timeout is expected.
+    // Some statements test blocking and cancellation, so their timeout is expected.
     const isExpected = last.reason === 'timeout' && timeoutMs !== undefined
     const isOver = this.care.over?.aborted === true
     if (!isExpected && !isOver && question.wire?.cancelAfterMs === undefined)

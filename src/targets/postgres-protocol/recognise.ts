@@ -11,7 +11,10 @@ const DUCKDB_ONLY = 'SELECT 1::HUGEINT'
 
 const ASK_AGAIN_MS = 100
 
-/** The profile with which an unknown endpoint is probed. PostgreSQL has to be set up before, on its leader. */
+/**
+ * Chooses the base profile for probing an unknown endpoint. PostgreSQL needs its session setup and
+ * leader query before the probe.
+ */
 export async function recognised(nodes: readonly PgNode[], base: Profile): Promise<Profile> {
   const [first] = nodes as [PgNode]
   const does = async (sql: string) => (await first.query(sql)).kind === 'rows'
@@ -26,13 +29,14 @@ export function saysYes(answer: Outcome): boolean {
   return /^t(rue)?$/.test(firstCell(answer) ?? '')
 }
 
-/** The node whose answer to the profile's leader query is true; undefined where none says so. */
+/** Finds the node for which the profile's leader query returns true, or undefined if there is none. */
 export async function leaderAmong(
   nodes: readonly PgNode[],
   { leaderQuery }: Pick<Profile, 'leaderQuery'>,
 ): Promise<PgNode | undefined> {
   if (leaderQuery === undefined || nodes.length === 1) return nodes[0]
-  // A node that is paused may answer nothing for long. Until it does, the others are asked again: one may take over.
+  // A paused node may not respond for a long time. Until it does, keep polling the others, because
+  // one may take over.
   const silent = new Set(nodes)
   const asked = nodes.map(async (node) => {
     do {

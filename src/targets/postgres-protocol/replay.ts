@@ -3,12 +3,16 @@ import { firstCell } from '../first-cell.js'
 import { askUntil } from './agreement.js'
 import { type PgNode, reasonOf } from './pg-node.js'
 
-/** Waits between checks of a standby that lags. Their sum, about 16 seconds, is the longest lag that is waited for. */
+/**
+ * Delays between checks of a lagging standby. Their sum, about 16 seconds, is the longest lag that
+ * is tolerated.
+ */
 const REPLAY_WAITS_MS = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1000, 2000, 4000, 8000]
 
 /**
- * Waits until a standby of PostgreSQL has replayed what its primary has flushed by now. Gives the reason where it does
- * not, and where it is ahead: then it has writes of its own, and follows nobody.
+ * Waits until a PostgreSQL standby has replayed everything that its primary has flushed so far.
+ * Returns the reason if it does not catch up, or if it is ahead, which means that it has diverged
+ * from the primary.
  */
 export async function whyBehind(standby: PgNode, primary: PgNode): Promise<string | undefined> {
   const replayed = await standby.query('SELECT pg_last_wal_replay_lsn()')
@@ -28,7 +32,7 @@ export async function whyBehind(standby: PgNode, primary: PgNode): Promise<strin
   return firstCell(answer) === 't' ? undefined : `the standby has not replayed ${position}`
 }
 
-/** Example: `1/A0` is 0x1000000A0. */
+/** Parses a WAL position: `1/A0` is 0x1000000A0. */
 function bytesAt(position: string): bigint {
   const [high = '0', low = '0'] = position.split('/')
   return (BigInt(`0x${high}`) << 32n) + BigInt(`0x${low}`)

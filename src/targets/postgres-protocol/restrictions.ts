@@ -1,20 +1,20 @@
 import { type Failure, isDiskFull } from '../../model/outcome.js'
 import type { Pooler } from './pooler.js'
 
-/** What was found out about an endpoint that keeps goldeneye from a part of its work. */
+/** Properties of an endpoint that prevent goldeneye from running some tests. */
 export interface EndpointRestrictions {
   readonly address: string
   readonly user: string
-  /** The endpoint's error when a schema was to be created. */
+  /** The endpoint's error for CREATE SCHEMA. */
   readonly noSchema: Failure | undefined
-  /** Whether it has created the schema in spite of that error. */
+  /** Whether the endpoint created the schema despite that error. */
   readonly isCreated: boolean
-  /** Whether it had no room for a connection of goldeneye's own beside the others. */
+  /** Whether the connection limit left no room for goldeneye's internal connection alongside the others. */
   readonly isNarrow: boolean
   readonly pooler?: Pooler
 }
 
-/** A sentence for each restriction, with what would help. */
+/** Returns one message per restriction, including how to lift it. */
 export function restrictionsOf(seen: EndpointRestrictions): readonly string[] {
   return [
     ...(seen.noSchema ? [withoutSchema(seen, seen.noSchema)] : []),

@@ -7,18 +7,27 @@ import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 
-/** For the connection and all that is asked on it: the time of the run may be over by now. */
+/**
+ * A separate timeout for these connections and their statements, because the run's deadline may
+ * have passed.
+ */
 const LOOK_MS_MAX = 2_000
 
-/** In DuckDB and PostgreSQL each statement outside of a transaction has another number. Not every server can send its type. */
+/**
+ * Outside a transaction, each statement gets a new id, in both DuckDB and PostgreSQL. The cast is
+ * needed because not every server can send the id's type.
+ */
 const NUMBER = 'SELECT txid_current()::VARCHAR'
 
-/** The open transaction in which a new client finds itself, where all clients of a server share a session. */
+/** The transaction that a new client inherits, if all clients of a server share one session. */
 export type SharedTransaction =
   | { readonly kind: 'none' | 'aborted' }
   | { readonly kind: 'open'; readonly number: string | undefined }
 
-/** The status alone does not tell, because a server may keep one for each client. */
+/**
+ * Detects an inherited transaction. It also compares transaction ids, because a server may track
+ * the status per client.
+ */
 export async function sharedTransaction(settings: ConnectionSettings): Promise<SharedTransaction> {
   const seen = await onNewLink(settings, async (link): Promise<SharedTransaction> => {
     const { outcomes, status } = await link.run(simple('SELECT 1'), LIMITS)
@@ -30,12 +39,15 @@ export async function sharedTransaction(settings: ConnectionSettings): Promise<S
   return seen ?? { kind: 'none' }
 }
 
-/** Gives the answer; undefined where no connection can be made. */
+/** Returns the ROLLBACK's outcome, or undefined if the connection fails. */
 export function rollBackShared(settings: ConnectionSettings): Promise<Outcome | undefined> {
   return onNewLink(settings, (link) => link.query('ROLLBACK', LIMITS))
 }
 
-/** Whether an open transaction that nobody will end is in the way of all clients. It is watched for some seconds. */
+/**
+ * Detects an abandoned transaction that blocks all clients, by checking that it stays open for
+ * several seconds.
+ */
 export async function abandonedTransaction(
   settings: ConnectionSettings,
 ): Promise<SharedTransaction['kind']> {
@@ -47,19 +59,28 @@ export async function abandonedTransaction(
   return last.kind === 'open' && isOther(last) ? 'none' : last.kind
 }
 
-/** The two settings that every session of goldeneye changes, as the first connection to an endpoint has found them. */
+/**
+ * The original values of the two settings that every goldeneye session changes, as seen by the
+ * first connection.
+ */
 interface FoundSettings {
   readonly path: string | undefined
   readonly zone: string | undefined
 }
 
-/** What each open node has to set back. A later run of the same process may find other settings, or another server. */
+/**
+ * The settings that each open node must restore. They are per node, because a later run in this
+ * process may find different settings or a different server.
+ */
 const FOUND = new Map<Node, FoundSettings>()
 
 type Node = { readonly address: string; readonly settings: ConnectionSettings }
 type Ask = (sql: string) => Promise<Outcome>
 
-/** Reads the settings before goldeneye changes any. An open node of the same address may have changed them already. */
+/**
+ * Saves the settings before goldeneye changes them. Reuses the values of an open node with the same
+ * address, which may have changed them already.
+ */
 export async function noteSettings(node: Node, ask: Ask): Promise<void> {
   const earlier = () => [...FOUND].find(([{ address }]) => address === node.address)?.[1]
   const found = earlier() ?? (await readSettings(ask))
@@ -69,7 +90,7 @@ export async function noteSettings(node: Node, ask: Ask): Promise<void> {
 async function readSettings(ask: Ask): Promise<FoundSettings> {
   const path = await settingOf('search_path', ask)
   const zone = path === undefined ? undefined : await settingOf('TimeZone', ask)
-  // A killed run may have left its own.
+  // A killed run may have left its own search path behind.
   return { path: isOwn(path) ? '' : path, zone }
 }
 
@@ -77,7 +98,10 @@ export function forgetSettings(node: Node): void {
   FOUND.delete(node)
 }
 
-/** Sets back what a new client finds of goldeneye's settings, where all clients share them. The time zone is needed until the end. */
+/**
+ * Restores the original settings if a new client sees goldeneye's, which happens when clients share
+ * a session. The time zone is restored only at the end.
+ */
 export async function restoreSettings(node: Node, isEnd: boolean): Promise<void> {
   const { path, zone } = FOUND.get(node) ?? {}
   if (path === undefined) return
@@ -96,10 +120,13 @@ function isOwn(path = ''): boolean {
   return path.split(/[".,\s]/).some((name) => readOwnName(name) !== undefined)
 }
 
-/** Without its catalog, DuckDB finds no function once the default database is detached. */
+/**
+ * Qualifies the function, because DuckDB resolves no unqualified function once the default database
+ * is detached.
+ */
 async function settingOf(name: string, ask: Ask): Promise<string | undefined> {
   const answer = await ask(`SELECT system.main.current_setting('${name}')`)
-  // Some endpoints send an empty text as NULL.
+  // Some endpoints send an empty string as NULL.
   return answer.kind === 'rows' ? (firstCell(answer) ?? '') : undefined
 }
 
@@ -107,12 +134,12 @@ const LIMITS = { timeoutMs: LOOK_MS_MAX, cancelGraceMs: 0 }
 
 const simple = (text: string) => ({ text, delivery: 'simple', parameters: [] }) as const
 
-/** The connection is not set up, because an aborted transaction would refuse that, too. */
+/** Skips session setup, which would fail in an aborted transaction. */
 function onNewLink<T>(settings: ConnectionSettings, act: (link: PgLink) => Promise<T>) {
   return onLink(PgLink.open({ ...settings, over: AbortSignal.timeout(LOOK_MS_MAX) }), act)
 }
 
-/** Uses a connection and closes it. Undefined where it cannot be made. */
+/** Runs `act` on a connection and closes it. Returns undefined if the connection fails. */
 export async function onLink<T>(opening: Promise<PgLink>, act: (link: PgLink) => Promise<T>) {
   try {
     const link = await opening

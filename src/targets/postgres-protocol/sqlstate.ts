@@ -2,7 +2,7 @@ import type { ErrorClass } from '../../model/error-class.js'
 import type { Failure } from '../../model/outcome.js'
 import { classOfDuckDBError, classOfPassedOnError } from '../../sql/duckdb-error.js'
 
-/** SQLSTATEs that have another class than the rest of their first two characters. */
+/** SQLSTATEs whose error class differs from that of their two-character prefix. */
 const BY_CODE: Readonly<Record<string, ErrorClass>> = {
   '22003': 'out-of-range',
   '25006': 'transaction',
@@ -39,7 +39,10 @@ const BY_CLASS: Readonly<Record<string, ErrorClass>> = {
   XX: 'internal',
 }
 
-/** DuckDB's message (`Binder Error: ...`) decides where there is one, because it says more than the SQLSTATE. */
+/**
+ * Prefers DuckDB's message prefix (`Binder Error: ...`) if present, because it is more specific
+ * than the SQLSTATE.
+ */
 export function classOfPgError(sqlstate: string | undefined, message: string): ErrorClass {
   const byMessage = classOfPassedOnError(message)
   return byMessage === 'other' ? classOfCode(sqlstate) : byMessage
@@ -49,7 +52,10 @@ function classOfCode(sqlstate = ''): ErrorClass {
   return BY_CODE[sqlstate] ?? BY_CLASS[sqlstate.slice(0, 2)] ?? 'other'
 }
 
-/** The class that earlier versions gave: they found DuckDB's error only at the beginning of a message. */
+/**
+ * The error class that earlier versions assigned. They recognized DuckDB's prefix only at the start
+ * of a message.
+ */
 export function formerClassOf({ errorClass, sqlstate, message }: Failure): ErrorClass {
   const isPassedOn =
     classOfDuckDBError(message) === 'other' && classOfPassedOnError(message) !== 'other'

@@ -5,12 +5,15 @@ import type { WireReply } from './connection/script.js'
 
 const MAY_MATTER = /\b(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\b/i
 
-/** Follows the statements of one connection, to know what it may have left behind when it ended. */
+/** Tracks a connection's statements, to know what state it may leave behind when it closes. */
 export class TransactionWatch {
-  /** Whether a transaction may be open. Some endpoints never say so, and a lost answer says nothing. */
+  /**
+   * Whether a transaction may be open. Some endpoints never report one, and a lost response has no
+   * status.
+   */
   isOpen = false
   hasSentUse = false
-  /** Whether the endpoint has ever said that one is open. Then its status counts. */
+  /** Whether the endpoint has ever reported an open transaction. If so, its status is trusted. */
   private isReported = false
 
   after(text: string, { outcomes, status }: WireReply): void {
@@ -22,7 +25,7 @@ export class TransactionWatch {
     else if (MAY_MATTER.test(text)) this.follow(text, outcomes)
   }
 
-  /** The statements without an outcome may have been executed. */
+  /** Infers the state from the SQL. Statements without an outcome may have been executed. */
   private follow(text: string, outcomes: WireReply['outcomes']): void {
     for (const [at, { text: one }] of splitStatements(text).entries()) {
       const outcome = outcomes[at]

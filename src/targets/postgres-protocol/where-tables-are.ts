@@ -6,10 +6,13 @@ import { askUntil } from './agreement.js'
 import type { PgNode } from './pg-node.js'
 import { onLink } from './shared-session.js'
 
-/** How many further connections are made to one address: a proxy may give each to another one of several servers. */
+/** How many extra connections to test per address. A load balancer may route each to a different server. */
 const CONNECTIONS = 3
 
-/** Finds out where a new table can be seen. Throws UsageError for an address of servers that do not share theirs. */
+/**
+ * Detects whether a new table is visible on all nodes. Throws UsageError if connections to one
+ * address do not share tables.
+ */
 export async function whereTablesAre(
   nodes: readonly PgNode[],
   name: string,
@@ -23,7 +26,7 @@ export async function whereTablesAre(
     const made = await node.query(`CREATE TABLE ${schema}.mark (a INTEGER)`)
     if (!isSuccess(made)) return known
     const look = `SELECT count(*) FROM ${schema}.mark`
-    // One after the other, because the endpoint may have room for few connections.
+    // Connect sequentially, because the endpoint may allow only a few connections.
     for (let i = 0; i < CONNECTIONS; i += 1)
       if ((await isOnNewConnection(node, look)) === false) throw severalServers(node.address)
     const others = nodes.filter((other) => other !== node)
@@ -35,7 +38,7 @@ export async function whereTablesAre(
   }
 }
 
-/** The first node that accepts the statement; a follower may refuse it. */
+/** Runs the statement on the first node that accepts it. A follower may reject it. */
 async function firstThatTakes(sql: string, nodes: readonly PgNode[]): Promise<PgNode | undefined> {
   for (const node of nodes) if (isSuccess(await node.query(sql))) return node
   return undefined
@@ -45,7 +48,7 @@ function isOnNewConnection(node: PgNode, look: string): Promise<boolean | undefi
   return onLink(node.connect(), (link) => isShown((sql) => link.query(sql, node.limits), look))
 }
 
-/** Whether a table is there, or appears within the time that a replica may lag; undefined where no answer comes. */
+/** Whether a table is visible, allowing for replica lag. Undefined if there is no response. */
 async function isShown(
   ask: (sql: string) => Promise<Outcome>,
   look: string,

@@ -9,14 +9,14 @@ import { copyForStandby, giveTo, initialise, OWNER } from './data-folder.js'
 import { untilStreaming } from './replication.js'
 import { type ServerPlan, type ServerSettings, startServer, untilReady } from './server.js'
 
-/** `sync`: a COMMIT returns when every standby shows its changes. `async`: standbys follow later. */
+/** `sync`: COMMIT returns once its changes are visible on every standby. `async`: standbys may lag. */
 export type Replication = 'sync' | 'async'
 
 export interface ClusterPlan {
   readonly programs: Extract<InstallationSearchResult, { readonly kind: 'found' }>
   readonly standbys: number
   readonly replication: Replication
-  /** More settings, the same on every server. */
+  /** Additional settings for every server. */
   readonly settings?: ServerSettings
 }
 
@@ -25,16 +25,22 @@ export interface PostgresCluster {
   readonly major: number
   /** The primary comes first. */
   readonly endpoints: readonly [ConnectionSettings, ...ConnectionSettings[]]
-  /** The processes that keep the servers, which are below them. */
+  /** The supervisor processes. The servers are their children. */
   readonly processIds: readonly number[]
-  /** Ends every server, and returns when their folders are removed. That also happens when this process dies. */
+  /**
+   * Stops every server and resolves once their folders are removed. Both also happen if this
+   * process dies.
+   */
   readonly stop: () => Promise<void>
 }
 
-/** How often a start is tried: a port that was free may be taken before the server uses it. */
+/** The maximum number of start attempts. A free port may be taken before the server binds it. */
 const STARTS_MAX = 3
 
-/** Takes about two seconds, on free ports of 127.0.0.1. Throws with PostgreSQL's message when it does not start. */
+/**
+ * Starts a cluster on free loopback ports, in about two seconds. Throws with PostgreSQL's message
+ * on failure.
+ */
 export async function startPostgresCluster(plan: ClusterPlan): Promise<PostgresCluster> {
   for (let attempt = 1; ; attempt += 1) {
     try {
@@ -51,7 +57,7 @@ async function start(plan: ClusterPlan): Promise<PostgresCluster> {
   const started: RunningProgram[] = []
   const stop = async () => {
     await Promise.all(started.map((server) => server.stop()))
-    // Usually it was removed with the last server.
+    // The last server's supervisor has usually removed it already.
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 })
   }
   try {
@@ -74,7 +80,7 @@ function settingsOf(port: number): ConnectionSettings {
   return { host: '127.0.0.1', port, user: OWNER, database: 'postgres', sslMode: 'disable' }
 }
 
-/** Makes the primary's data folder, copies it for the standbys, and returns how each server is started. */
+/** Creates the primary's data folder, copies it for the standbys, and returns each server's start options. */
 async function prepare(plan: ClusterPlan, directory: string): Promise<readonly ServerPlan[]> {
   const { programs, standbys } = plan
   const names = ['primary', ...Array.from({ length: standbys }, (_, i) => `standby${i + 1}`)]
@@ -101,7 +107,7 @@ async function prepare(plan: ClusterPlan, directory: string): Promise<readonly S
   }))
 }
 
-/** The primary keeps this much WAL for a standby that pauses, so that no standby has to be made anew. */
+/** The primary keeps this much WAL, so that a paused standby never has to be rebuilt. */
 const WAL_KEPT = '512MB'
 
 function primarySettings({ standbys, replication }: ClusterPlan): ServerSettings {

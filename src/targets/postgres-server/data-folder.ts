@@ -6,7 +6,7 @@ import type { ProcessUser } from '../processes/keeper.js'
 /** The superuser of the cluster, which needs no password. */
 export const OWNER = 'goldeneye'
 
-/** Gives files and folders to the account that the server runs as. */
+/** Makes the server's account the owner of the paths. */
 export function giveTo({ uid, gid }: ProcessUser, paths: readonly (string | undefined)[]): void {
   if (uid === undefined || gid === undefined) return
   for (const path of paths) if (path !== undefined) chownSync(path, uid, gid)
@@ -17,9 +17,12 @@ export interface PostgresBinaries {
   readonly account: ProcessUser
 }
 
-/** Only the folder's owner can connect, and only from 127.0.0.1. Throws with the message of initdb. */
+/**
+ * Runs initdb, and allows only the user OWNER to connect, from 127.0.0.1. Throws with initdb's
+ * message on failure.
+ */
 export function initialise({ directory, account }: PostgresBinaries, data: string): void {
-  // With small WAL files a folder is a third as large, and it is copied for each standby.
+  // Small WAL segments shrink the folder to a third, which matters because it is copied for each standby.
   const small = ['--wal-segsize=1', '--no-sync']
   run(
     join(directory, 'initdb'),
@@ -34,7 +37,7 @@ host replication ${OWNER} 127.0.0.1/32 trust
   )
 }
 
-/** Makes a standby's folder out of the primary's, which must not be running. */
+/** Copies the primary's data folder for a standby. The primary must not be running. */
 export function copyForStandby(account: ProcessUser, primary: string, standby: string): void {
   run('cp', ['-R', primary, standby], account)
   writeFileSync(join(standby, 'standby.signal'), '')

@@ -11,12 +11,15 @@ const STREAMING_TIMEOUT_MS = 60_000
 const STREAMING_LOOK_MS = 20
 const CANCEL_GRACE_MS = 2000
 
-/** A connection for this program's own statements, which is opened again after it was lost. The caller closes it. */
+/** Creates a node for internal statements, which reconnects when needed. The caller must close it. */
 function nodeAt(settings: ConnectionSettings): PgNode {
   return new PgNode(settings, postgres, CANCEL_GRACE_MS)
 }
 
-/** Waits until this many standbys stream from the primary. Throws with the last answer of the primary. */
+/**
+ * Waits until this many standbys stream from the primary. On timeout, throws with the primary's
+ * last response.
+ */
 export async function untilStreaming(
   primary: ConnectionSettings,
   { standbys }: { readonly standbys: number },
@@ -38,7 +41,7 @@ export async function untilStreaming(
   }
 }
 
-/** Whether a standby shows what the primary has flushed of its WAL: no acknowledged commit lies after that. */
+/** Waits for standbys to replay the primary's flushed WAL, which contains every acknowledged commit. */
 export class ReplayWatch implements CatchUp {
   private readonly primary: PgNode
   private readonly standbys: ReadonlyMap<string, PgNode>
@@ -48,7 +51,7 @@ export class ReplayWatch implements CatchUp {
     this.standbys = new Map(standbys.map(nodeAt).map((node) => [node.address, node]))
   }
 
-  /** Gives the reason where it cannot be said that the standby has replayed what the primary has acknowledged. */
+  /** Returns the reason if the standby cannot be confirmed to have replayed all acknowledged commits. */
   async wait(address: string): Promise<string | undefined> {
     const standby = this.standbys.get(address)
     return standby && whyBehind(standby, this.primary)

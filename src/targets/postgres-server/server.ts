@@ -17,7 +17,7 @@ const SETTINGS: ServerSettings = {
   min_wal_size: '8MB',
   // PostgreSQL drops a cancel request that comes during Bind, and with JIT a Bind may take long to load the compiler.
   jit: 'off',
-  // Errors of statements are not logged, because they are wanted.
+  // Statement errors are not logged, because tests cause them on purpose.
   log_min_messages: 'log',
   fsync: 'off',
   full_page_writes: 'off',
@@ -33,11 +33,14 @@ export interface ServerPlan {
   readonly data: string
   readonly port: number
   readonly settings: ServerSettings
-  /** A folder around the data folders of several servers, removed once it is empty. */
+  /** The parent folder shared by several servers. It is removed once it is empty. */
   readonly around?: string
 }
 
-/** The folder around its data folder is removed when it ends. It may not be ready yet: see untilReady. */
+/**
+ * Starts a server without waiting for it (see waitForServer). The data folder's parent is removed
+ * when the server exits.
+ */
 export function startServer({
   programs,
   data,
@@ -60,7 +63,7 @@ export function startServer({
   })
 }
 
-/** Waits until the server takes connections. Throws with the server's log when it ends or takes too long. */
+/** Waits until the server accepts connections. Throws with the server's log if it exits or takes too long. */
 export function untilReady({ process: keeper }: RunningProgram, data: string): Promise<void> {
   return new Promise((resolve, reject) => {
     let log = ''
@@ -79,7 +82,10 @@ export function untilReady({ process: keeper }: RunningProgram, data: string): P
   })
 }
 
-/** By the server's status file, wherever its log goes. A standby is ready when it answers reads. */
+/**
+ * Reads the server's status file, which works wherever the log goes. A standby is ready once it
+ * serves reads.
+ */
 function isReady(data: string): boolean {
   const file = join(data, 'postmaster.pid')
   return existsSync(file) && /^ready\b/m.test(readFileSync(file, 'utf8'))

@@ -2,22 +2,22 @@
 type Calls = { readonly [name: string]: (argument: never) => unknown }
 
 interface Message {
-  /** Undefined in an answer. */
+  /** Undefined in a response. */
   readonly call?: string
   readonly argument?: unknown
-  /** Undefined for a call whose answer nobody awaits. */
+  /** Undefined for a call that expects no response. */
   readonly id?: number
   readonly answer?: unknown
 }
 
-/** A child process, or this process if it is one. */
+/** A child process, or `process` itself when running as the child. */
 interface OtherProcess {
   on(event: 'message', listener: (message: unknown) => void): unknown
   on(event: 'disconnect', listener: () => void): unknown
   send?(message: unknown, done: (error: Error | null) => void): unknown
 }
 
-/** Calls functions of another process over the channel between a parent and its child, and lets it call some of ours. */
+/** Two-way remote function calls over the IPC channel between a parent and its child. */
 export class Channel<Theirs extends Calls> {
   private readonly waiting = new Map<number, (answer: unknown) => void>()
   private count = 0
@@ -36,7 +36,7 @@ export class Channel<Theirs extends Calls> {
     this.send({ call, argument })
   }
 
-  /** Undefined where the other process ends before it answers. */
+  /** Resolves to undefined if the other process exits before responding. */
   ask<K extends keyof Theirs & string>(
     call: K,
     argument?: Parameters<Theirs[K]>[0],

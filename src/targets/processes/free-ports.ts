@@ -1,7 +1,10 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 
-/** Ports of 127.0.0.1 that are free now. All are held at once while they are chosen, so they differ. */
+/**
+ * Finds currently free ports on 127.0.0.1. All are held open until the last is chosen, so they are
+ * distinct.
+ */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const servers = await Promise.all(Array.from({ length: count }, () => listening()))
   const ports = servers.map((server) => (server.address() as AddressInfo).port)

@@ -1,8 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 
 /**
- * Runs a program until the script's input ends, however the parent dies, and then removes its directory.
- * A background job of a shell has no standard input, hence the third descriptor.
+ * A supervisor script that runs a program until stdin closes, which happens however the parent
+ * dies, and then removes its directory. It copies stdin to descriptor 3, because a shell's
+ * background job has no stdin.
  */
 const KEEPER = `
 exec 3<&0
@@ -16,30 +17,33 @@ rm -rf "$directory"
 test -z "$around" || rmdir "$around" 2>/dev/null
 `
 
-/** The user that a process runs as; empty for the user of this process. */
+/** The user that a process runs as. Empty means the current user. */
 export interface ProcessUser {
   readonly uid?: number
   readonly gid?: number
 }
 
-/** A program that ends when this process ends. */
+/** A program that must exit when this process does. */
 export interface KeptProgram {
   readonly program: string
   readonly arguments: readonly string[]
   readonly account: ProcessUser
-  /** Removed with all that is in it once the program has ended. */
+  /** Removed recursively once the program has exited. */
   readonly directory: string
-  /** Removed after that, if it is empty then. */
+  /** The parent of `directory`. Removed afterwards if it is empty. */
   readonly around?: string
 }
 
-/** A program that runs. `stop` ends it with SIGQUIT and waits until its directory is gone. */
+/** A running program. `stop` sends SIGQUIT and waits until its directory is removed. */
 export interface RunningProgram {
   readonly process: ChildProcess
   readonly stop: () => Promise<void>
 }
 
-/** Starts a program. However this process ends, the program ends as well, and its directory is removed. */
+/**
+ * Starts a program under a supervisor. However this process exits, the program is stopped and its
+ * directory removed.
+ */
 export function keep({
   program,
   account,
@@ -50,10 +54,10 @@ export function keep({
   const keeper = spawn(
     '/bin/sh',
     ['-c', KEEPER, 'keeper', program, directory, around, ...more.arguments],
-    // In a process group of its own: Ctrl-C does not reach it, only the end of its input does.
+    // A separate process group shields it from Ctrl-C, so only closing stdin stops it.
     { ...account, cwd: '/', detached: true, stdio: ['pipe', 'ignore', 'pipe'] },
   )
-  // Nothing is written to its input, only its end counts. An error means that the keeper has ended already.
+  // Nothing is written to stdin, so an error just means that the supervisor has already exited.
   keeper.stdin.on('error', () => undefined)
   const ended = new Promise<void>((resolve) => keeper.once('exit', () => resolve()))
   return {

@@ -5,7 +5,10 @@ import { join } from 'node:path'
 import { UsageError } from '../../model/errors.js'
 import { whyNotWritten } from '../../model/not-written.js'
 
-/** Removes a folder once the script's input ends, however the parent dies, and again if something writes there. */
+/**
+ * A script that removes a folder once stdin closes, which happens however the parent dies. It
+ * retries if something still writes there.
+ */
 const REMOVER = `
 cat >/dev/null
 looks=0
@@ -16,7 +19,10 @@ while test -e "$1" && test $looks -lt 10; do
 done
 `
 
-/** Throws UsageError where the system's temporary folder is missing, full or closed to this user. */
+/**
+ * Creates a temporary folder. Throws UsageError if the system's temp folder is missing, full or not
+ * writable.
+ */
 export function temporaryFolder(prefix: string): string {
   try {
     return mkdtempSync(join(tmpdir(), prefix))
@@ -30,23 +36,26 @@ export function temporaryFolder(prefix: string): string {
 
 export interface OwnFolder {
   readonly path: string
-  /** Removes it with all that is in it; resolves when it is gone. */
+  /** Removes the folder recursively and resolves once it is gone. */
   close(): Promise<void>
 }
 
-/** It is removed when it is closed, when this process ends by itself, and soon after this process was killed. */
+/**
+ * Creates a temporary folder that is removed on `close`, on normal exit, or shortly after this
+ * process is killed.
+ */
 export function ownFolder(prefix: string): OwnFolder {
   const path = temporaryFolder(prefix)
   const remove = (): void => {
-    // With retries, because a child process that has not ended yet may still write there.
+    // Retry, because a child process that is still exiting may write there.
     rmSync(path, { recursive: true, force: true, maxRetries: 3 })
   }
-  // Where there is no shell, as on Windows, the folder stays only if this process is killed.
+  // Without a shell, as on Windows, the folder is left behind if this process is killed.
   const remover = spawn('/bin/sh', ['-c', REMOVER, 'remover', path], {
     cwd: '/',
-    // Not the environment of this process: a password may be in it, and the list of processes can show it.
+    // Do not inherit the environment: it may contain a password, which the process list could show.
     env: { PATH: '/usr/bin:/bin' },
-    // In a process group of its own, because Ctrl-C is meant for this process.
+    // Use a separate process group, so that Ctrl-C does not stop the remover.
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   })

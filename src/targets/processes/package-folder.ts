@@ -3,7 +3,10 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-/** The folder with goldeneye's package.json. Works from the sources and from dist/; undefined where there is none. */
+/**
+ * Finds the folder with goldeneye's package.json, from the sources or from dist/. Undefined if
+ * there is none.
+ */
 export function packageFolder(): string | undefined {
   for (let folder = dirname(fileURLToPath(import.meta.url)); ; folder = dirname(folder)) {
     if (isPackage(join(folder, 'package.json'))) return folder
@@ -19,12 +22,15 @@ function isPackage(file: string): boolean {
   }
 }
 
-/** The compiled file of one of goldeneye's own programs. Tests compile it before they begin, if a source is newer. */
+/** The compiled file of one of goldeneye's own programs. Tests recompile it first if a source is newer. */
 export function programFile(source: string): string {
   return join(packageFolder() ?? '.', 'dist', source.replace(/\.ts$/, '.js'))
 }
 
-/** Arguments for Node with which such a program finds its packages without our environment: Yarn keeps them in archives. */
+/**
+ * Node arguments that let such a program resolve its packages without inheriting the environment.
+ * Yarn PnP needs them, because it keeps packages in archives.
+ */
 export function packageArguments(): string[] {
   if (process.versions.pnp === undefined) return []
   const hooks = createRequire(import.meta.url).resolve('pnpapi')

@@ -2,12 +2,12 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, readlinkSync } from 'node:fs'
 import { hostname } from 'node:os'
 
-/** Identifies a process, so that it can be recognised later: process ids are used again. */
+/** Identifies a process reliably. The pid alone is not enough, because pids are reused. */
 export interface ProcessMark {
   readonly pid: number
-  /** When it was started, as the operating system writes it; null where the system does not say. */
+  /** The start time in the operating system's format, or null if it is unavailable. */
   readonly started: string | null
-  /** The machine since its last boot, and the container in it: elsewhere the same id means another process. */
+  /** The host, boot and container. The pid is only meaningful within them. */
   readonly where: string
 }
 
@@ -15,7 +15,7 @@ export function markOfThisProcess(): ProcessMark {
   return { pid: process.pid, started: startOf(process.pid) ?? null, where: thisPlace() }
 }
 
-/** Whether that process runs. `unknown`: it belongs to another machine or container, or to the time before a reboot. */
+/** Whether the process is running. `unknown` if it belongs to a different machine, container or boot. */
 export function stateOf({ pid, started, where }: ProcessMark): 'alive' | 'dead' | 'unknown' {
   if (where !== thisPlace()) return 'unknown'
   if (!exists(pid)) return 'dead'
@@ -42,7 +42,7 @@ function thisPlace(): string {
 /** The index of the start time in /proc/<pid>/stat, counted after the name of the command (proc(5), field 22). */
 const STARTED = 19
 
-/** When a process was started: Linux has it in a file, other systems report it by ps. */
+/** Reads a process's start time from /proc on Linux, and from ps elsewhere. */
 function startOf(pid: number): string | undefined {
   const stat = attempt(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
   if (stat !== undefined) return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[STARTED]
@@ -60,6 +60,6 @@ function attempt<T>(ask: () => T): T | undefined {
   try {
     return ask()
   } catch {
-    return undefined // This system does not support the question.
+    return undefined // Not supported on this system.
   }
 }

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync }
 import { join } from 'node:path'
 import { markOfThisProcess, type ProcessMark, stateOf } from './process-mark.js'
 
-/** After this time the mark of a run is deleted, unless the run is alive. */
+/** A run's marker file is deleted after this many days, unless the run is still alive. */
 const KEPT_DAYS = 30
 const DAY_MS = 24 * 3_600_000
 
@@ -11,14 +11,17 @@ export type RunState =
   | { readonly kind: 'dead' }
   | { readonly kind: 'unknown' }
 
-/** Records that this process is the run. The file of a killed run stays, and shows later that the run is dead. */
+/**
+ * Records which process executes the run. A killed run leaves its file behind, which later shows
+ * that the run is dead.
+ */
 export function markRun(folder: string, run: string, nowMs: number): void {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     writeFileSync(fileOf(folder, run), JSON.stringify(markOfThisProcess()))
     forgetOld(folder, nowMs)
   } catch {
-    // A home folder that cannot be written to does not stop a run. Its names then belong to an unknown run.
+    // An unwritable home folder must not stop a run. Its objects then appear to belong to an unknown run.
   }
 }
 
@@ -26,7 +29,7 @@ export function forgetRun(folder: string, run: string): void {
   try {
     rmSync(fileOf(folder, run), { force: true })
   } catch {
-    // The file stays, and the run will be found to be dead.
+    // The file stays, and the run will later be detected as dead.
   }
 }
 
@@ -41,7 +44,7 @@ function fileOf(folder: string, run: string): string {
   return join(folder, `${run}.json`)
 }
 
-/** Undefined where there is no mark, or only a part of one. */
+/** Returns undefined if the file is missing or incomplete. */
 function readMark(file: string): ProcessMark | undefined {
   try {
     const { pid, started, where } = JSON.parse(readFileSync(file, 'utf8')) as ProcessMark

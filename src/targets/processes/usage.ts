@@ -1,7 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import type { ProcessUsage } from '../../model/target.js'
 
-/** With the processes that they have started. Undefined without /proc, as on macOS, and where none runs. */
+/**
+ * Sums the resource usage of processes and their descendants. Undefined if none is running or there
+ * is no /proc, as on macOS.
+ */
 export function usageOf(roots: readonly number[]): ProcessUsage | undefined {
   const usages = withDescendants(roots).flatMap((pid) => usageOfOne(pid) ?? [])
   if (usages.length === 0) return undefined
@@ -11,11 +14,11 @@ export function usageOf(roots: readonly number[]): ProcessUsage | undefined {
   }))
 }
 
-/** Undefined for a process that has ended meanwhile. */
+/** Returns undefined if the process has exited. */
 function usageOfOne(pid: number): ProcessUsage | undefined {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8')
-    // Without what processes share, such as PostgreSQL's buffers.
+    // RssAnon excludes shared memory, such as PostgreSQL's buffers.
     const kilobytes = /^RssAnon:\s*(\d+) kB$/m.exec(status)?.[1]
     const handles = readdirSync(`/proc/${pid}/fd`).length
     return { handles, memoryBytes: Number(kilobytes ?? 0) * 1024 }
@@ -56,7 +59,7 @@ function processIds(): readonly number[] {
 function parentOf(pid: number): number | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    // The name of the command may hold spaces and parentheses. After it come the state and the parent.
+    // The command name may contain spaces and parentheses. The state and the parent pid follow it.
     return Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1])
   } catch {
     return undefined

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { clip } from '../../model/clip.js'
 
-/** Starts a command of the user's shell, without input and in a process group of its own. What it starts may outlive this process. */
+/** Starts a user's shell command in its own process group. Processes that it starts may outlive this one. */
 export function startCommand(command: string, output: SpawnOptions['stdio'] = 'ignore') {
   const child = spawn(command, { shell: true, detached: true, windowsHide: true, stdio: output })
   child.unref()
@@ -19,7 +19,7 @@ export function startCommand(command: string, output: SpawnOptions['stdio'] = 'i
 const COMMAND_MS_MAX = 120_000
 const REASON_MAX = 500
 
-/** Runs a command to its end, and gives what it has printed. Throws with the reason where it fails or takes too long. */
+/** Runs a command to completion and returns its output. Throws with the reason if it fails or times out. */
 export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promise<string> {
   const [printed, complained] = [unnamedFile(), unnamedFile()]
   try {
@@ -54,7 +54,10 @@ export function killProcessTree(pid: number): void {
   }
 }
 
-/** No pipe, because that would end a server that the command leaves running, as soon as nobody reads it any more. */
+/**
+ * Opens an unlinked temporary file for a command's output. A pipe would kill any server that the
+ * command leaves running, once nothing reads from it.
+ */
 function unnamedFile(): number {
   const path = join(tmpdir(), `goldeneye-${randomUUID()}`)
   const file = openSync(path, 'wx+', 0o600)

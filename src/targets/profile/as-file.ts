@@ -6,7 +6,7 @@ import {
 } from '../../model/profile.js'
 import type { ProfileFile } from './profile-file.js'
 
-/** The profile of an endpoint in the form of a profile file. Its types are given separately. */
+/** Converts an endpoint's profile to the profile file format. The types are passed separately. */
 export function profileAsFile(
   profile: Profile,
   { endpoint, types }: Pick<ProfileFile, 'endpoint' | 'types'>,

@@ -6,8 +6,9 @@ import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 const AS_TEXT = [OID.text, OID.varchar] as const
 
 /**
- * Source: its source code and documentation as of 21 August 2026, read and not run. Its portals give the whole result.
- * Raw bytes for a BLOB, `+Inf`, 'NULL' in arrays and an empty text for 0001-01-01 00:00:00 are faults, and no losses.
+ * Source: duckgres's code and documentation as of 21 August 2026, read but not run. Its portals
+ * return the whole result. These count as bugs, not as accepted losses: raw bytes for a BLOB,
+ * `+Inf`, 'NULL' in arrays, and an empty string for 0001-01-01 00:00:00.
  */
 export const duckgres: Profile = {
   name: 'duckgres',

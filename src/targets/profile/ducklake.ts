@@ -1,7 +1,7 @@
 import type { Profile } from '../../model/profile.js'
 import { duckdb } from './duckdb.js'
 
-/** The real DuckLake client. Of DuckDB's capabilities it has those that plans for a lake need. */
+/** The real DuckLake client, limited to the DuckDB capabilities that lake plans need. */
 export const ducklake: Profile = {
   ...duckdb,
   name: 'ducklake',

@@ -1,6 +1,9 @@
 import type { Profile } from '../../model/profile.js'
 
-/** Nothing is known: probe.ts finds out its capabilities. Columns may have every OID of the right kind of value. */
+/**
+ * An unknown endpoint, whose capabilities probe.ts discovers. A column may have any OID of the
+ * right value kind.
+ */
 export const generic: Profile = {
   name: 'generic',
   summary:

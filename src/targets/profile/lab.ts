@@ -2,7 +2,10 @@ import { CAPABILITIES, type Profile } from '../../model/profile.js'
 import { COMMON_TYPES, spellings } from '../../types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 
-/** Its binary formats are PostgreSQL's. A type without one is sent as text, and a DATE before 4714 BC is refused. */
+/**
+ * The lab uses PostgreSQL's binary formats. It sends types without one as text, and rejects a DATE
+ * before 4714 BC.
+ */
 export const lab: Profile = {
   name: 'lab',
   summary: 'The local cluster of goldeneye: DuckDB with a replicated log.',

@@ -8,10 +8,10 @@ import { lab } from './lab.js'
 import { postgres } from './postgres.js'
 import { isProfilePath, profileFromFile } from './profile-file.js'
 
-/** Every profile; those for users' endpoints come first. */
+/** All built-in profiles, those for users' endpoints first. */
 export const PROFILES: readonly Profile[] = [generic, boilstream, duckgres, postgres, lab, duckdb]
 
-/** A profile by its name, or from a file by its path. Throws UsageError with the names that there are. */
+/** Looks up a profile by name, or loads it from a path. Throws UsageError that lists the valid names. */
 export function profileNamed(name: string): Profile {
   if (isProfilePath(name)) return profileFromFile(name)
   const profile = PROFILES.find((known) => known.name === name)

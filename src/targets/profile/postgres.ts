@@ -3,7 +3,7 @@ import { spellings } from '../../types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
 
 /**
- * Source: PostgreSQL 15's pg_type, and what 15 and 18 answer in test/postgres/protocol-states.ts.
+ * Source: PostgreSQL 15's pg_type, and how versions 15 and 18 respond in test/postgres/protocol-states.ts.
  * Its arrays are rectangular: `ARRAY[NULL::INTEGER[]]` is empty, and ragged lists are errors.
  */
 export const postgres: Profile = {
@@ -29,13 +29,13 @@ export const postgres: Profile = {
     BOOLEAN: OID.bool,
     SMALLINT: OID.int2,
     INTEGER: OID.int4,
-    // In PostgreSQL count() and sum() have other types: bigint and numeric.
+    // In PostgreSQL, count() and sum() return different types: bigint and numeric.
     BIGINT: [OID.int8, OID.numeric],
     HUGEINT: [OID.int8, OID.numeric],
     DECIMAL: OID.numeric,
     FLOAT: OID.float4,
     DOUBLE: [OID.float8, OID.numeric],
-    // PostgreSQL's catalog has text types of its own: for names, and for single characters.
+    // PostgreSQL's catalog has special text types for names and for single characters.
     VARCHAR: [OID.text, OID.varchar, OID.unknown, OID.name, OID.char],
     BLOB: OID.bytea,
     DATE: OID.date,
@@ -55,7 +55,7 @@ export const postgres: Profile = {
   isComplete: true,
   reads: 'local',
   tables: 'shared',
-  // A server may be configured to write dates, intervals, bytes and floats in another form; goldeneye reads these.
+  // A server may be configured with other output formats. These are the ones that goldeneye can parse.
   sessionSetup: [
     "SET DateStyle = 'ISO'",
     "SET IntervalStyle = 'postgres'",

@@ -5,23 +5,26 @@ import { copyRows } from '../../wire/client/copy-writer.js'
 import { firstCell } from '../first-cell.js'
 import type { ProfileProbeConnection } from './probe.js'
 
-/** Steps that no optimizer shortens, for longer than CANCEL_AFTER_MS. An endpoint that cannot cancel does them all. */
+/**
+ * A query that no optimizer can shorten and that runs longer than CANCEL_AFTER_MS. An endpoint that
+ * cannot cancel runs it to the end.
+ */
 const slow = (steps: number) =>
   `WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t WHERE n < ${steps}) SELECT count(*) FROM t`
 const DUCKDB_STEPS = 20_000
 const POSTGRES_STEPS = 1_000_000
 const CANCEL_AFTER_MS = 50
-/** An endpoint that has not stopped after this time does not cancel. */
+/** An endpoint that has not stopped after this time does not support cancellation. */
 const CANCEL_TIMEOUT_MS = 1000
 
-/** Six statements, the last of which may cost the connection. */
+/** Probes protocol features with six statements. The last one may kill the connection. */
 export async function wireCapabilities(
   session: ProfileProbeConnection,
   isPostgres: boolean,
 ): Promise<ReadonlyMap<Capability, boolean>> {
   const lastOf = async (question: Statement, timeoutMs?: number) =>
     (await session.ask(question, timeoutMs)).outcomes.at(-1)
-  // DuckDB needs a minute for the steps of PostgreSQL, and may serve nobody else meanwhile.
+  // DuckDB would need a minute for PostgreSQL's step count, and might block other clients meanwhile.
   const long = slow(isPostgres ? POSTGRES_STEPS : DUCKDB_STEPS)
   const cancelled = statement(long, { wire: { cancelAfterMs: CANCEL_AFTER_MS } })
   return new Map([
@@ -34,10 +37,10 @@ export async function wireCapabilities(
   ])
 }
 
-/** A server that does not ask the client for the data may wait for its own standard input. */
+/** A server that does not request the data from the client may block on its own stdin. */
 const COPY_TIMEOUT_MS = 2000
 
-/** Whether an endpoint copies a row that it is sent into a table with one INTEGER, in text and in binary. */
+/** Probes COPY FROM STDIN in text and binary format, on a table with one INTEGER column. */
 export async function copyCapabilities(
   session: ProfileProbeConnection,
   table: string,

@@ -10,20 +10,23 @@ import { catalogQuery } from '../catalog-query.js'
 import { firstCell } from '../first-cell.js'
 import { copyCapabilities, wireCapabilities } from './probe-wire.js'
 
-/** What a probe needs: a connection of its own, a name that nobody else uses, and where files may be put. */
+/** What a probe needs: a dedicated connection, a unique name, and a folder for files. */
 export interface ProfileProbeConnection {
-  /** Sends one statement. Where `timeoutMs` is left out, the connection has a limit of its own. */
+  /** Sends one statement. Without `timeoutMs`, the connection's default timeout applies. */
   readonly ask: (question: Statement, timeoutMs?: number) => Promise<Reply>
-  /** A statement on a second connection. */
+  /** Sends a statement on a second connection. */
   readonly askBeside: (question: Statement, timeoutMs: number) => Promise<Reply>
-  /** A name that starts with `goldeneye_`, for a schema and a database that are made and dropped again. */
+  /** A name that starts with `goldeneye_`, for the schema and database that the probe creates and drops. */
   readonly name: string
   readonly files: FilesDirectory | undefined
   /** Sends no cancel request, and assumes that the server supports them. */
   readonly skipsCancel?: boolean
 }
 
-/** Tries three dozen statements, and drops what they make. Returns `base` with the capabilities that were found. */
+/**
+ * Runs about three dozen statements and drops what they create. Returns `base` with the detected
+ * capabilities.
+ */
 export async function probeProfile(
   session: ProfileProbeConnection,
   base: Profile,
@@ -32,14 +35,15 @@ export async function probeProfile(
   const found = new Map<Capability, boolean>()
   const can = async (...statements: readonly string[]) => succeeds(session, statements)
   found.set('duckdb-catalog', await can(catalogQuery(name)))
-  // As text, because a server that has a type may still fail to send it. That is a finding, and no reason to leave it out.
+  // Cast to text, because a server may have a type but fail to send it. That should be a finding,
+  // not a reason to skip the type.
   const hasTypes = await anyOf(can, [
     'SELECT 1::HUGEINT::VARCHAR',
     'SELECT 1::UTINYINT::VARCHAR',
     "SELECT {'a': [1, 2]}::VARCHAR",
   ])
   found.set('duckdb-types', hasTypes)
-  // An endpoint that has no types of DuckDB's, but one of PostgreSQL's, gets the PostgreSQL form of statements.
+  // An endpoint with PostgreSQL's types and none of DuckDB's gets the PostgreSQL variant of statements.
   const sql = !hasTypes && (await can("SELECT '0/0'::pg_lsn")) ? ('postgres' as const) : undefined
   found.set('transactions', await can('BEGIN', 'ROLLBACK'))
   const hasSessions = !found.get('transactions') || (await answersBeside(session))
@@ -55,7 +59,7 @@ export async function probeProfile(
   if (hasSchemas) {
     const table = `${name}.probe`
     const hasKeys = await can(`CREATE TABLE ${table} (a INTEGER PRIMARY KEY)`)
-    // A lake has tables, and no keys.
+    // Tables in a lake cannot have keys.
     const hasTable = hasKeys || (await can(`CREATE TABLE ${table} (a INTEGER)`))
     const takes = async (sql: string) => hasTable && (await can(`INSERT INTO ${table} ${sql}`))
     found.set('returning', await takes('VALUES (1) RETURNING a'))
@@ -78,7 +82,10 @@ export async function probeProfile(
   return { ...base, capabilities, statusAfterError: status, ...learned }
 }
 
-/** Throws UsageError for an endpoint that gives the answer to an earlier statement: nothing can be compared then. */
+/**
+ * Throws UsageError if the endpoint returns an earlier statement's result, which makes comparison
+ * impossible.
+ */
 async function checkOrder(session: ProfileProbeConnection): Promise<void> {
   for (const marker of MARKERS) {
     const { outcomes } = await session.ask(statement(`SELECT '${marker}' AS marker`))
@@ -95,7 +102,7 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
 
 const MARKERS = ['goldeneye 1', 'goldeneye 2']
 
-/** Tries several types, because a server with a parser of its own may know only some of them. */
+/** Whether any of the queries succeeds. A server with its own parser may know only some of the types. */
 async function anyOf(
   can: (sql: string) => Promise<boolean>,
   questions: readonly string[],
@@ -125,7 +132,10 @@ async function statusAfterError(
   return status === 'E' ? 'postgres' : 'duckdb'
 }
 
-/** Whether the first statement of a simple query stays when the second fails; undefined where that cannot be seen. */
+/**
+ * Detects whether the first statement of a simple query is kept when the second fails. Undefined if
+ * inconclusive.
+ */
 async function batchesOf(
   session: ProfileProbeConnection,
   table: string,
@@ -137,13 +147,13 @@ async function batchesOf(
   return count === '1' ? 'each' : count === '0' ? 'transaction' : undefined
 }
 
-/** Where `SELECT 1` has no answer after this time, it is waiting for the other session. */
+/** If `SELECT 1` has not returned after this time, it is blocked by the other session. */
 const READ_TIMEOUT_MS = 10_000
 
-/** False where an open transaction keeps all other sessions waiting, as with a pool of one connection. */
+/** Returns false if an open transaction blocks all other sessions, as with a pool of one connection. */
 async function answersBeside(session: ProfileProbeConnection): Promise<boolean> {
   const read = statement('SELECT 1')
-  // The second session connects before the transaction begins, because its set-up would wait as well.
+  // Connect the second session before the transaction begins, because its setup would block, too.
   await session.askBeside(read, READ_TIMEOUT_MS)
   await session.ask(statement('BEGIN'))
   await session.ask(read)
@@ -152,10 +162,10 @@ async function answersBeside(session: ProfileProbeConnection): Promise<boolean> 
   return last?.kind !== 'unknown' || last.reason !== 'timeout'
 }
 
-/** Where the second writer of a key has no answer after this time, it is waiting for the first. */
+/** If the second writer of a key has not returned after this time, it is blocked by the first. */
 const WRITE_TIMEOUT_MS = 1500
 
-/** Whether a transaction that writes the same key as another open one is answered at once, with success or an error. */
+/** Whether writing the same key as an open transaction succeeds or fails immediately instead of blocking. */
 async function writesOptimistically(
   session: ProfileProbeConnection,
   table: string,
@@ -168,7 +178,7 @@ async function writesOptimistically(
   return second.outcomes.every(({ kind }) => kind !== 'unknown')
 }
 
-/** Whether this process sees a database file that the endpoint makes. */
+/** Whether this process can see a database file that the endpoint creates. */
 async function sharesFiles(session: ProfileProbeConnection): Promise<boolean> {
   if (session.files?.kind !== 'shared' || !existsSync(session.files.directory)) return false
   const directory = join(session.files.directory, session.name)

@@ -10,7 +10,10 @@ import { clip } from '../../model/clip.js'
 import { CAPABILITIES, PROJECTIONS, type Profile, type TypeSpelling } from '../../model/profile.js'
 import { parseDuckType, typeKey } from '../../types/duck-type.js'
 
-/** The versions of the format, which a file names in its first line. Version 2 adds what the endpoint refuses. */
+/**
+ * The format versions, declared at the top of a file. Version 2 adds the features that the endpoint
+ * rejects.
+ */
 const FORMAT = 2
 const FORMAT_WITHOUT_REFUSALS = 1
 
@@ -23,17 +26,20 @@ const PROFILE: GoldeneyeFile = {
 const typeSchema = z.union([
   z.strictObject({ missing: z.literal(true) }),
   z.strictObject({
-    /** 0 where no value of the type was returned unchanged. */
+    /** 0 if no value of the type came back unchanged. */
     oid: z.number().int(),
-    /** PostgreSQL's type modifier; -1 is left out. */
+    /** PostgreSQL's type modifier. Omitted if it is -1. */
     modifier: z.number().int().optional(),
-    /** The text that was returned for a value which shows how the type is written. */
+    /** The text returned for a sample value, which shows how the type is formatted. */
     text: z.string().nullable(),
     lossy: z.strictObject({ as: z.enum(PROJECTIONS), because: z.string() }).optional(),
-    /** The ways of sending that refuse the type (`result binary`), and how many edge values the others refuse. */
+    /**
+     * The transfer modes that reject the type (such as `result binary`), and how many edge values
+     * the other modes reject.
+     */
     refused: z.array(z.string()).optional(),
     refusedValues: z.number().int().optional(),
-    /** The ways of sending that return wrong values. */
+    /** The transfer modes that return wrong values. */
     wrong: z.array(z.string()).optional(),
   }),
 ])
@@ -61,12 +67,12 @@ const fileSchema = z.strictObject({
 export type ProfileFile = z.output<typeof fileSchema>
 export type TypeEntry = z.output<typeof typeSchema>
 
-/** Whether `--profile` names a file and not one of the profiles that goldeneye has. */
+/** Whether `--profile` names a file instead of a built-in profile. */
 export function isProfilePath(name: string): boolean {
   return /\.json$/i.test(name) || /[\\/]/.test(name)
 }
 
-/** Throws UsageError, one sentence and what to do, when the file is no profile of this version or of an earlier one. */
+/** Throws UsageError with a hint if the file is not a profile of this or an earlier version. */
 export function readProfileFile(path: string): ProfileFile {
   const parsed = fileSchema.safeParse(readGoldeneyeJson(path, PROFILE))
   if (!parsed.success)
@@ -86,7 +92,7 @@ function checkType(type: string, path: string): void {
   }
 }
 
-/** The file's text: sorted, a line for each type, nothing in it that differs from run to run. */
+/** Formats a profile file deterministically: sorted, with one line per type. */
 export function printProfileFile(file: ProfileFile): string {
   const { goldeneye: _, endpoint, types, capabilities, refused = [], ...rest } = file
   const head = [
@@ -114,7 +120,7 @@ function member(name: string, value: unknown): string {
   return `  ${JSON.stringify(name)}: ${JSON.stringify(value)}`
 }
 
-/** An object on one line, its members in the order of their names. */
+/** Formats an object on one line, with its keys sorted. */
 export function oneLine(entry: object): string {
   const members = Object.entries(entry).filter(([, value]) => value !== undefined)
   const texts = members
@@ -127,7 +133,7 @@ function sorted<T extends string>(names: readonly T[]): readonly T[] {
   return [...names].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
 }
 
-/** The profile that a file stands for; its name is that of the file. Throws UsageError as readProfileFile does. */
+/** Loads a profile and names it after its file. Throws UsageError as readProfileFile does. */
 export function profileFromFile(path: string): Profile {
   const { types, capabilities, goldeneye: _, endpoint, ...rest } = readProfileFile(path)
   return {
@@ -152,7 +158,10 @@ function spellingsOf(types: ProfileFile['types']): ReadonlyMap<string, TypeSpell
 
 type Present = Exclude<TypeEntry, { missing: true }>
 
-/** A loss counts only where all types of the key have it: a list of timestamps may lose digits, one of integers not. */
+/**
+ * A key is lossy only if all its types are: a list of timestamps may lose digits, but a list of
+ * integers does not.
+ */
 function spellingOf(entries: readonly Present[]): TypeSpelling {
   const lossy = entries[0]?.lossy
   const isShared = entries.every((entry) => entry.lossy?.as === lossy?.as)

@@ -1,7 +1,7 @@
 import { CAPABILITIES, ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
 import { duckdb } from './duckdb.js'
 
-/** A DuckDB behind its own protocol, which has no cancel, formats or pages, and carries no data for a COPY. */
+/** DuckDB over its own protocol, which has no cancellation, formats, paging or COPY data. */
 export const quack: Profile = {
   ...duckdb,
   name: 'quack',
@@ -11,7 +11,10 @@ export const quack: Profile = {
 
 const NOT_ANSWERED = /^(?:cancel|attach-file|copy-from-stdin.*)$/
 
-/** As the reference: of what the other side is sent in another form, it gives the answer in its own. */
+/**
+ * Quack as the reference. It claims protocol features that only change how a result is transferred,
+ * and returns those results in its own format.
+ */
 export const quackAsReference: Profile = {
   ...quack,
   capabilities: new Set(CAPABILITIES.filter((name) => !NOT_ANSWERED.test(name))),

@@ -3,26 +3,29 @@ import { classOfDuckDBError } from '../../sql/duckdb-error.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'
 
-/** The client's call that lets a server execute a statement. In its quotes, a statement and its placeholders stay as they are. */
+/**
+ * Builds the client call that executes a statement on the server. Dollar quoting leaves the
+ * statement and its placeholders unchanged.
+ */
 export function callOf(connection: string, sql: string): string {
   let quote = '$quack$'
   while (`${sql}$`.includes(quote)) quote = quote.replace('k', 'kk')
   return `FROM quack_query_by_name(${quoteString(connection)}, ${quote}${sql}${quote})`
 }
 
-/** The client puts the same name before every error of a server, whatever kind of error it is. */
+/** The prefix that the client adds to every server error, regardless of its class. */
 const OF_SERVER = /^Invalid Input Error: /
-/** How the client shows the place of its own call, below the place in the statement. */
+/** The client's excerpt of its own call, which follows the excerpt of the statement. */
 const CALL = /\n+LINE \d+: FROM quack_query_by_name\([\s\S]*$/
-/** Only internal errors have one. */
+/** Only internal errors have a stack trace. */
 const STACK = /\n+Stack Trace:[\s\S]*$/
 const LOST = /^IO Error: Failed to send message|^Invalid Input Error: Invalid connection id/
 
-/** What the server has answered to a statement, by the client's answer to the call. */
+/** Recovers the server's outcome for a statement from the outcome of the client's call. */
 export function answerTo(sql: string, outcome: Outcome): Outcome {
   if (outcome.kind === 'error') return failureOf(outcome)
   if (outcome.kind !== 'rows') return outcome
-  const { columns, rows } = outcome // Without the command tag, which is that of the call.
+  const { columns, rows } = outcome // Drop the command tag, which belongs to the call.
   const [column, ...others] = columns
   const isDone =
     column?.name === 'Success' ? statementKind(sql) !== 'SELECT' : column?.name === 'Count'

@@ -18,7 +18,7 @@ import type { RunQuery } from '../state-queries.js'
 import { type QuackPlace, QuackServer } from './quack-server.js'
 import { QuackTarget } from './quack-target.js'
 
-/** The protocol itself, and the extension by which it connects. */
+/** quack implements the protocol, and connects through httpfs. */
 const EXTENSIONS = ['httpfs', 'quack']
 
 const HINT =
@@ -28,19 +28,19 @@ export interface QuackClientOptions
   extends Pick<DuckDBTargetOptions, 'name' | 'label' | 'directory' | 'secrets' | 'onReplaced'> {
   readonly place: QuackPlace
   readonly extensionDirectory: string | undefined
-  /** For what this program itself sends. */
+  /** The scope for goldeneye's internal statements. */
   readonly probe: Scope
 }
 
 export interface QuackOptions extends QuackClientOptions {
   readonly containment: ContainmentRules
-  /** The database in which every statement may change everything; undefined where the user named none. */
+  /** The database named with `--unprotected`, in which statements may change anything. */
   readonly unprotected: string | undefined
   /** The database that the user declared disposable. */
   readonly scratch?: string
 }
 
-/** Connects to a server that is running. Throws UsageError where it, or the client's extension, cannot be used. */
+/** Connects to a running server. Throws UsageError if the server or the client extension cannot be used. */
 export async function openQuackTarget(options: QuackOptions): Promise<QuackTarget> {
   const server = await connectQuack(options)
   try {
@@ -51,7 +51,7 @@ export async function openQuackTarget(options: QuackOptions): Promise<QuackTarge
   }
 }
 
-/** The same without making anything there. Whoever calls closes the client. */
+/** Connects without creating anything on the server. The caller must close the client. */
 export async function connectQuack(options: QuackClientOptions): Promise<QuackServer> {
   const client = await openClient(options)
   const { place, probe } = options
@@ -78,7 +78,7 @@ async function openClient({ extensionDirectory, ...options }: QuackClientOptions
   return openDuckDBTarget({
     ...{ name, label, directory, secrets, onReplaced, extensions, module },
     reachesEndpoint: true,
-    // The session has looked at the statement within the call.
+    // QuackSession already checks the statement inside the call.
     containment: UNPROTECTED,
   }).catch((error: Error) => {
     throw new UsageError(`the quack extension cannot be loaded: ${error.message}`, HINT)

@@ -7,7 +7,7 @@ import type { DuckDBTarget } from '../duckdb/duckdb-target.js'
 import { reasonOf } from '../postgres-protocol/pg-node.js'
 import { answerTo, callOf } from './call.js'
 
-/** Where a server is, and the word by which it lets clients in. */
+/** A server's address and access token. */
 export interface QuackPlace {
   /** Such as `quack:db.example:9494`. */
   readonly address: string
@@ -16,14 +16,17 @@ export interface QuackPlace {
   readonly usesTls?: boolean
 }
 
-/** The server as the client reaches it. Each connection is a database that the client has attached under a name. */
+/**
+ * The server, accessed through a DuckDB client. Each connection is a database that the client has
+ * attached under a name.
+ */
 export class QuackServer {
   constructor(
     readonly client: DuckDBTarget,
     private readonly place: QuackPlace,
   ) {}
 
-  /** Returns the reason where there is no connection. */
+  /** Returns the reason if the connection fails. */
   async connect(connection: string): Promise<string | undefined> {
     const { address, token, usesTls } = this.place
     const tls = usesTls === undefined ? '' : `, DISABLE_SSL ${!usesTls}`
@@ -40,7 +43,7 @@ export class QuackServer {
     return answerTo(sql, await this.run(callOf(connection, sql)))
   }
 
-  /** Makes a connection for what `administer` sends. Returns the reason where there is none. */
+  /** Opens the connection that `administer` uses. Returns the reason if that fails. */
   async begin(scope: Scope): Promise<string | undefined> {
     await this.client.reset(scope)
     const reason = await this.connect(ownConnection(scope))
@@ -48,7 +51,10 @@ export class QuackServer {
     return reason
   }
 
-  /** A statement of this program's own. Connects again where either end was lost. */
+  /**
+   * Sends one of goldeneye's internal statements. If the client or the server was lost, reconnects
+   * and retries once.
+   */
   async administer(sql: string, scope: Scope): Promise<Outcome> {
     const connection = ownConnection(scope)
     const outcome = await this.ask(connection, sql)

@@ -14,11 +14,11 @@ import { crashOfDatabase } from '../postgres-protocol/invalidated.js'
 import { answerTo, callOf } from './call.js'
 
 export interface QuackSessionHost {
-  /** A session of the client, whose calls reach the server. It binds placeholders and keeps the limits. */
+  /** The client session that forwards calls to the server. It binds placeholders and enforces the limits. */
   readonly client: Session
-  /** The name under which the client has the connection. */
+  /** The name under which the client attached the connection. */
   readonly connection: string
-  /** Why there is no connection, where there is none. */
+  /** The reason, if the connection failed. */
   readonly refusal: string | undefined
   readonly containment: Containment
   readonly reader: StatementReader
@@ -26,7 +26,10 @@ export interface QuackSessionHost {
   readonly onClose: () => Promise<void>
 }
 
-/** The protocol sends one statement after the other, without parameters. Formats and pages mean nothing, as in process. */
+/**
+ * Sends statements one at a time, with parameters inlined. Formats and paging do not apply, as with
+ * an in-process DuckDB.
+ */
 export class QuackSession implements Session {
   private readonly guard: SessionGuard
   private readonly transaction: TransactionState
@@ -61,7 +64,7 @@ export class QuackSession implements Session {
     return this.guard.asWritten(one.sql, reply)
   }
 
-  /** Does nothing: the protocol has no cancel. */
+  /** Does nothing, because the protocol has no cancellation. */
   async cancel(): Promise<void> {}
 
   async close(): Promise<void> {
@@ -72,7 +75,8 @@ export class QuackSession implements Session {
   private async sendEach(sql: string, { wire, delivery }: Statement): Promise<readonly Outcome[]> {
     const outcomes: Outcome[] = []
     const texts = splitStatements(sql).map(({ text }) => text)
-    // The server parses a whole text before it executes any of it, so nothing may run before a syntax error.
+    // DuckDB parses a whole string before executing any of it. If it has a syntax error, send it
+    // unsplit so that nothing runs.
     const isBroken = (text: string) => this.host.reader.read(text).facts === undefined
     const isWhole = delivery !== 'pipeline' && texts.length > 1 && texts.some(isBroken)
     for (const text of isWhole ? [sql] : texts) {
@@ -85,7 +89,7 @@ export class QuackSession implements Session {
     return outcomes.length === 0 ? [{ kind: 'done', affected: undefined }] : outcomes
   }
 
-  /** The columns of a query, and whether anything else would be executed. */
+  /** Returns a query's columns without rows. Other statements are only validated, with EXPLAIN. */
   private async describe(sql: string): Promise<Outcome> {
     const isRead = statementKind(sql) === 'SELECT'
     const outcome = await this.ask(isRead ? `FROM (${sql}\n) LIMIT 0` : `EXPLAIN ${sql}`)
@@ -105,13 +109,19 @@ export class QuackSession implements Session {
   }
 }
 
-/** Without its database the server cannot check what a client may do, and says no more than that. */
+/**
+ * A server with an invalidated database cannot check permissions and only reports that
+ * authorization failed. This restores the real error.
+ */
 function invalidated(next: Outcome): Outcome {
   const isRefused = next.kind === 'error' && next.message.startsWith('Authorization failed')
   return isRefused ? { ...next, message: 'database has been invalidated' } : next
 }
 
-/** Why a statement is not sent. With a COPY, the server would read from and write to its own terminal. */
+/**
+ * Returns why the protocol cannot carry a statement. With STDIN or STDOUT, a COPY would use the
+ * server's own terminal.
+ */
 function notCarried({ sql, wire, copyData }: Statement): string | undefined {
   const isCopied = splitStatements(sql).some(
     ({ text }) => statementKind(text) === 'COPY' && /\bstd(?:in|out)\b/i.test(text),

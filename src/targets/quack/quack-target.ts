@@ -25,7 +25,7 @@ export interface QuackParts {
   readonly duckdb: DuckDBWithin | undefined
   readonly facts: TargetFacts
   readonly deployment: Deployment
-  /** Names the connection for checkpoints, which outlive a case. */
+  /** Provides the name of the checkpoint connections, which outlive a case. */
   readonly probe: Scope
 }
 
@@ -36,7 +36,7 @@ interface OpenScope {
   opened: number
 }
 
-/** A DuckDB server that others use, by DuckDB's own protocol. */
+/** A shared DuckDB server, reached over DuckDB's own protocol. */
 export class QuackTarget implements Target {
   /** What clean() could not drop, with the reason. */
   readonly leftovers: string[] = []
@@ -66,7 +66,7 @@ export class QuackTarget implements Target {
     const { server } = this.parts
     const reason = await server.begin(scope)
     if (reason !== undefined) throw new TargetLost(this.facts.name, reason)
-    // `administer` would send the same text again where its answer is lost.
+    // Avoid `administer`, which would resend the same SQL if the response is lost.
     const send = (sql: string) => server.ask(ownConnection(scope), sql)
     const made = await this.schemas.create(scope.schema, send)
     if (!isSuccess(made)) {
@@ -137,10 +137,13 @@ export class QuackTarget implements Target {
     return this.parts.server.administer(sql, scope)
   }
 
-  /** Gives a new connection the time zone of all sessions, and the scope's schema. Returns the reason where it cannot. */
+  /**
+   * Sets a new connection's time zone to UTC and its search path to the scope's schema. Returns the
+   * reason on failure.
+   */
   private async settle(connection: string, { schema }: Scope): Promise<string | undefined> {
     const { server } = this.parts
-    // Without its extension for time zones, DuckDB knows only UTC.
+    // Ignore errors: without its time zone extension, DuckDB uses UTC anyway.
     await server.ask(connection, "SET TimeZone = 'UTC'")
     const placed = await server.ask(connection, `SET search_path = ${quoteString(schema)}`)
     return isSuccess(placed) ? undefined : reasonOf(placed)

@@ -4,33 +4,42 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { clipLine } from '../../model/clip.js'
 import { UsageError } from '../../model/errors.js'
 
-/** Runs a command until the script's input ends, however the parent dies, and then ends it with all that it has started. */
+/**
+ * A script that runs a command until stdin closes, which happens however the parent dies, and then
+ * kills the whole process group.
+ */
 const FOLLOWER = `
 exec 3<&0 2>&1
 { cat <&3 >/dev/null; kill -KILL 0; } &
 /bin/sh -c "$1" </dev/null 3<&-
 `
 
-/** A command such as `docker logs -f` begins with what was logged before. That is over when nothing comes for so long ... */
+/**
+ * A command such as `docker logs -f` first prints old lines. This backlog is over after a pause of
+ * this length.
+ */
 const QUIET_MS = 200
-/** ... and if nothing comes at all, after so long: it may have to connect first. */
+/**
+ * How long to wait for a first line before assuming there is no backlog. The command may need to
+ * connect first.
+ */
 const SILENT_MS = 1_000
-/** A server that logs all the time is never quiet. */
+/** The longest wait for the backlog to end, because a busy server never pauses. */
 const OLD_MS_MAX = 3_000
 const LOOK_MS = 50
 const AGAIN_MS = 300
 const REASON_MAX = 300
 
-/** Reads what a command prints. One that ends with its server is started again. */
+/** Reads a command's output. Restarts the command if it exits, for example together with its server. */
 export class FollowedCommand {
   private process: ChildProcess | undefined
   private heard: string[] = []
   private startedMs = 0
-  /** When the last line came; undefined before the first one. */
+  /** When the last line arrived, or undefined before the first. */
   private heardMs: number | undefined
-  /** Set while the command is started and repeats what was logged before. */
+  /** Set while the command is starting or printing its backlog. */
   private oldSinceMs: number | undefined
-  /** Asked late: the last line of a process may be read after its exit. */
+  /** Evaluated lazily, because a process's last line may be read after it exits. */
   private failure: (() => string) | undefined
   private isClosed = false
   private ended: Promise<void> = Promise.resolve()
@@ -44,7 +53,7 @@ export class FollowedCommand {
     this.start()
   }
 
-  /** Throws UsageError where the command fails before it has followed anything. */
+  /** Throws UsageError if the command fails before it starts following the log. */
   async opened(): Promise<void> {
     await this.ready()
     const { failure } = this

@@ -5,12 +5,12 @@ import { UsageError } from '../../model/errors.js'
 
 const CHUNK_BYTES = 1_048_576
 
-/** Reads what is added to a file from now on, as `tail -F` does: also after it was rotated or truncated. */
+/** Reads what is appended to a file from now on. Like `tail -F`, it handles rotation and truncation. */
 export class FollowedFile {
   private descriptor: number | undefined
   private at = 0
   private decoder = new StringDecoder('utf8')
-  /** The beginning of a line whose end is not written yet. */
+  /** The start of an incomplete line. */
   private rest = ''
 
   constructor(private readonly path: string) {
@@ -24,7 +24,7 @@ export class FollowedFile {
     this.at = now?.size ?? 0
   }
 
-  /** The whole lines since the last call. */
+  /** Returns the complete lines added since the last call. */
   lines(): readonly string[] {
     let text = this.rest + this.added()
     if (this.isReplaced()) {
@@ -55,7 +55,7 @@ export class FollowedFile {
     }
   }
 
-  /** The old file is open as long as it is read, so that a new one never has its number. */
+  /** Compares inodes. The old file stays open, so a new file cannot reuse its inode. */
   private isReplaced(): boolean {
     const now = statSync(this.path, { throwIfNoEntry: false })
     if (!now?.isFile()) return false

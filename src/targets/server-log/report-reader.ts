@@ -5,11 +5,17 @@ import { withoutSecrets } from '../../sql/secrets.js'
 
 interface Head {
   readonly kind: string
-  /** Its last group is what has happened; `kind` may be one, and `file` where no stack need follow. */
+  /**
+   * Matches the first line. The last group is the message. Optional named groups: `kind`, and
+   * `file` for reports that may lack a stack.
+   */
   readonly says: RegExp
-  /** The report goes on until a line says that it is over. Others have a stack at most. */
+  /** The report continues until an end marker. Other reports have at most a stack trace. */
   readonly hasEnd?: true
-  /** Part of the name beside a stack, too. A panic has the same stack for each of its messages. */
+  /**
+   * Include the message in the report's name even if there is a stack. Unset for panics, whose
+   * message varies for the same stack.
+   */
   readonly isNamed?: true
   /** Further lines that belong to this kind of report. */
   readonly continues?: RegExp
@@ -70,17 +76,20 @@ const FRAMES = [
 ]
 /** `RUST_BACKTRACE=full` adds hashes that change with each build. */
 const RUST_HASH = /::h[\da-f]{16}\b|\[[\da-f]{8,16}\]/g
-/** Where the code of the frame before it is. */
+/** A line with the source location of the preceding frame. */
 const PLACE = /^\s+(?:at )?\S+:\d+/
-/** Other lines that belong to a report without an end. */
+/** Other lines that continue a report without an end marker. */
 const INSIDE = /^\s*$|^\s|^goroutine |^stack backtrace:|^note: |^\[signal /
-/** The functions in which a fault is only noticed, and those that start a program. */
+/** Runtime frames, which only detect a bug or start the program. */
 const RUNTIME =
   /sanitizer|san\.so|interceptor_|compiler-rt|operator (?:new|delete)|\/c\+\+\/|sysdeps|\/csu\/|^_start|^<null>|^_*rust|^(?:std|core|alloc)::|^runtime\./
 
-/** So many functions tell two faults apart. Those that call them depend on the statement. */
+/** The number of top frames that identify a bug. Their callers vary with the statement. */
 const FRAMES_NAMED = 3
-/** A report may say much about memory, and one without an end must not take the rest of the log. */
+/**
+ * Limits a report's size. Memory dumps can be long, and a report without an end marker must not
+ * swallow the rest of the log.
+ */
 const LINES_MAX = 80
 const LINE_LENGTH_MAX = 1_000
 
@@ -90,7 +99,7 @@ interface Draft {
   readonly lines: string[]
 }
 
-/** Finds the reports among the lines of a log. */
+/** Extracts crash and sanitizer reports from log lines. */
 export class ReportReader {
   private draft: Draft | undefined
   private readonly reports: ServerReport[] = []
@@ -143,7 +152,7 @@ function isInSqlString(line: string, index: number): boolean {
 }
 
 function isPartOf({ head, lines }: Draft, line: string): boolean {
-  // A panic of Rust has its message on the second line.
+  // A Rust panic has its message on the second line.
   if (head.hasEnd || (head.kind === 'panic in Rust' && lines.length === 1)) return true
   return INSIDE.test(line) || head.continues?.test(line) || frameIn(line) !== undefined
 }
@@ -176,7 +185,7 @@ function frameIn(line: string): string | undefined {
   return name?.replaceAll(RUST_HASH, '')
 }
 
-/** The functions of the first stack. Others say who has freed or written something before. */
+/** The functions of the first stack trace. Later ones show who freed or wrote the memory earlier. */
 function stackIn(lines: readonly string[]): readonly string[] {
   const first = lines.findIndex((line) => frameIn(line) !== undefined)
   if (first < 0) return []
@@ -200,7 +209,7 @@ function functionIn(frame: string): string {
   return name.trim() || (/([^/(]+)\+0x/.exec(frame)?.[1] ?? 'unknown')
 }
 
-/** A panic may repeat the statement that caused it. */
+/** Masks secrets, because a panic may quote the statement that caused it. */
 function masked(line: string): string {
   return line.replace(/\b(?:CREATE|ALTER|ATTACH|SET|PRAGMA|CALL)\b.*/i, withoutSecrets)
 }

@@ -5,11 +5,14 @@ import { FollowedCommand } from './followed-command.js'
 import { FollowedFile } from './followed-file.js'
 import { ReportReader } from './report-reader.js'
 
-/** How long a command may take to pass a line on. A file has it at once. */
+/** How long a command may take to forward a line. A file has no such delay. */
 const ON_ITS_WAY_MS = 200
 const LOOK_MS = 20
 
-/** A file, or any text with a space in it that is none: a command. Throws UsageError. */
+/**
+ * Follows a log. `text` is a file path, or a command if it contains a space and no such file
+ * exists. Throws UsageError.
+ */
 export async function openServerLog(text: string): Promise<ServerLog> {
   if (existsSync(text) || !/\s/.test(text.trim())) {
     const file = new FollowedFile(text)
@@ -46,7 +49,7 @@ class WatchedLog implements ServerLog {
     for (;;) {
       const lines = this.source.lines()
       for (const line of lines) this.reader.add(line)
-      // The rest of a report that is being written comes at once.
+      // Wait briefly for the rest of a report that is still being written.
       if (this.reader.isOpen && lines.length > 0) untilMs = performance.now() + 2 * LOOK_MS
       if (!this.reader.isOpen) found.push(...this.reader.take())
       if (performance.now() >= untilMs || (found.length > 0 && !this.reader.isOpen)) break

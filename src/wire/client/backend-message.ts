@@ -35,10 +35,13 @@ const BARE = {
 
 type Bare = (typeof BARE)[keyof typeof BARE]
 
-/** A message from the server. `hasBrokenText`: a text in it is not UTF-8; invalid bytes were replaced. */
+/** A message from the server. `hasBrokenText` means that it had invalid UTF-8, which was replaced. */
 export type BackendMessage = Content & { readonly hasBrokenText: boolean }
 
-/** Throws WireViolation. Rows and COPY data have readers of their own. */
+/**
+ * Parses a message, except for the content of rows and COPY data, which have their own readers.
+ * Throws WireViolation.
+ */
 export function readMessage(frame: BufferedMessage): BackendMessage {
   const reader = new MessageReader(frame)
   const content = readContent(String.fromCharCode(frame.type), reader)
@@ -103,7 +106,7 @@ function readColumn(reader: MessageReader): Column {
   return { name, type: format === 1 ? { ...type, format: 'binary' } : type }
 }
 
-/** Each field is a letter and a text. A zero byte ends the list. */
+/** Each field is a code letter and a string. A zero byte ends the list. */
 function readReport(reader: MessageReader): ErrorOrNotice {
   const fields = new Map<string, string>()
   for (;;) {
@@ -136,18 +139,21 @@ function readCopy(reader: MessageReader): { isBinary: boolean; columns: number }
 const COUNTS = /(?: \d+)+$/
 const CHANGING = /^(?:INSERT \d+|UPDATE|DELETE|MERGE|COPY) (\d+)$/
 
-/** The command tag without its counts: `INSERT` for `INSERT 0 3`. libpq reads no count from `INSERT 3`, which is another tag. */
+/**
+ * The command tag without its counts: `INSERT` for `INSERT 0 3`. `INSERT 3` counts as a different
+ * tag, because libpq reads no count from it.
+ */
 export function verbOfTag(tag: string): string {
   return /^INSERT \d+$/.test(tag) ? 'an INSERT without its OID' : tag.replace(COUNTS, '')
 }
 
-/** The last number of a command tag, undefined where it has none. */
+/** The last number in a command tag, or undefined if it has none. */
 export function countOfTag(tag: string): number | undefined {
   const count = / (\d+)$/.exec(tag)?.[1]
   return count === undefined ? undefined : Number(count)
 }
 
-/** The number of rows changed: 3 for `INSERT 0 3`. Undefined where the command changes no rows. */
+/** The number of rows changed: 3 for `INSERT 0 3`. Undefined for commands that do not change rows. */
 export function affectedRows(tag: string): number | undefined {
   const count = CHANGING.exec(tag)?.[1]
   return count === undefined ? undefined : Number(count)

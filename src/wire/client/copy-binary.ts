@@ -9,7 +9,10 @@ const LENGTH_BYTES = 4
 /** This value in place of the number of columns marks the end of the rows. */
 const TRAILER = -1
 
-/** Rows to or from a server. Throws WireViolation where the end marker is missing, unless a client may leave it out. */
+/**
+ * Parses binary COPY data in either direction. A missing end marker throws WireViolation unless
+ * `mayLackMarker` is set: clients may omit it.
+ */
 export function copyBinaryRows(
   bytes: Buffer,
   columns: number,

@@ -1,10 +1,10 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 
-/** The first CopyData message is short, so that also little data is sent in several; each further one is longer. */
+/** CopyData messages start small and double in size, so that even a small input is split across several. */
 const MESSAGE_BYTES_MIN = 200
 const MESSAGE_BYTES_MAX = 64 << 10
 
-/** The data of a COPY in CopyData messages, which end anywhere in a row, and a CopyDone. */
+/** Splits COPY data into CopyData messages, regardless of row boundaries, and appends CopyDone. */
 export function copyMessages(data: Uint8Array): Buffer {
   const messages: Buffer[] = []
   let size = MESSAGE_BYTES_MIN

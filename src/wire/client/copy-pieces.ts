@@ -2,13 +2,13 @@ import type { CopyData } from '../../model/statement.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import type { CopyFromStdin } from '../../sql/copy-from-stdin.js'
 
-/** The data of a COPY, cut into rows and fields as they are written, with all escapes and quotes. */
+/** COPY data split into rows and raw fields, with escapes and quotes intact. */
 export interface CopyPieces {
   readonly rows: readonly (readonly string[])[]
   readonly join: (rows: readonly (readonly string[])[]) => CopyData
 }
 
-/** Undefined for data that is not written as its format wants it. */
+/** Returns undefined if the data is malformed for its format. */
 export function copyPieces(data: CopyData, copy: CopyFromStdin): CopyPieces | undefined {
   if (copy.format === 'binary') return binaryPieces(copyBytes(data))
   const text = 'text' in data ? data.text : copyBytes(data).toString('utf8')
@@ -19,7 +19,10 @@ export function copyPieces(data: CopyData, copy: CopyFromStdin): CopyPieces | un
   }
 }
 
-/** Each field as it is written. A delimiter or line end belongs to it behind a backslash, or between quotes in CSV. */
+/**
+ * Splits text or CSV data into raw fields. A delimiter or line break is part of a field after a
+ * backslash (text) or inside quotes (CSV).
+ */
 export function writtenRows(
   text: string,
   copy: CopyFromStdin,

@@ -6,14 +6,17 @@ import type { CopyFormat } from '../../sql/copy-from-stdin.js'
 import { pgBinaryParameter } from '../../values/postgres/to-pg-binary.js'
 import { dataRow } from '../server/messages.js'
 
-/** Whether every endpoint takes the same data for a type. In binary, some have wider types for DuckDB's own. */
+/**
+ * Whether all endpoints accept the same COPY data for a type. In binary, some use wider types in
+ * place of DuckDB's own.
+ */
 export function hasCopyForm(type: string, format: CopyFormat): boolean {
   if (format !== 'binary') return type === 'BLOB' || columnType(type).parameter === 'typed'
   const form = pgBinaryParameter(type, null)
   return form !== undefined && (!form.widened || type.startsWith('DECIMAL')) && !type.endsWith(']')
 }
 
-/** Writes rows as the data of a COPY, for the default options of its format. */
+/** Encodes rows as COPY data, using the format's default options. */
 export function copyRows(format: CopyFormat, rows: readonly (readonly TypedText[])[]): CopyData {
   if (format === 'binary') return { hex: binaryRows(rows).toString('hex') }
   const [write, delimiter] =
@@ -27,7 +30,7 @@ export function copyRows(format: CopyFormat, rows: readonly (readonly TypedText[
 
 const BEFORE_CHRIST = / \(BC\)(.*)$/
 
-/** The value as PostgreSQL writes it; null is NULL. */
+/** The value in PostgreSQL's text format, or null for NULL. */
 function plain({ type, text }: TypedText): string | null {
   if (text === null) return null
   if (type !== 'BLOB') return text.replace(BEFORE_CHRIST, '$1 BC')
@@ -42,17 +45,17 @@ export function copyField(text: string | null): string {
   return text.replace(/[\\\b\f\n\r\t\v]/g, (sign) => `\\${LETTERS.get(sign) ?? sign}`)
 }
 
-/** An empty text is quoted, because without quotes it is NULL. */
+/** An empty string is quoted, because an unquoted empty field means NULL. */
 function csvField(text: string | null): string {
   if (text === null) return ''
   return /^$|^\\\.$|[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
 
-/** What begins the binary format: the signature, no flags, and no further header. */
+/** The binary COPY header: the signature, no flags, and no header extension. */
 export const BINARY_HEADER = Buffer.from('PGCOPY\n\xff\r\n\0\0\0\0\0\0\0\0\0', 'latin1')
 export const END_OF_BINARY_ROWS = Buffer.from([0xff, 0xff])
 
-/** A row has the form of a DataRow. A value that the binary format cannot hold is sent as NULL. */
+/** Each row is laid out like a DataRow. A value that the binary format cannot represent is sent as NULL. */
 function binaryRows(rows: readonly (readonly TypedText[])[]): Buffer {
   const parts = rows.map(
     (row) =>

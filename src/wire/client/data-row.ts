@@ -3,7 +3,10 @@ import { type BufferedMessage, bytesOf } from './frame-reader.js'
 import { utf8Text } from './message-reader.js'
 import { WireViolation } from './wire-violation.js'
 
-/** Text as UTF-8, binary with a character for each byte. Messages after a WireViolation here can still be read. */
+/**
+ * Decodes text cells as UTF-8 and binary cells as one character per byte. After a WireViolation
+ * here, later messages are still readable.
+ */
 export function readDataRow(frame: BufferedMessage, isBinary: readonly boolean[]): Cell[] {
   const { buffer, body, end } = frame
   if (end - body < 2) throw broken(frame, 'is shorter than what it must hold')

@@ -11,7 +11,7 @@ const LENGTH_BYTES = 4
 
 const ANY_LENGTH = 0
 
-/** By type of a backend message: its fixed length, or ANY_LENGTH; undefined where the type does not exist. */
+/** For each backend message type: its fixed length, ANY_LENGTH, or undefined if the type does not exist. */
 const LENGTH_BY_TYPE = lengthByType()
 
 function lengthByType(): readonly (number | undefined)[] {
@@ -22,7 +22,10 @@ function lengthByType(): readonly (number | undefined)[] {
   return lengths
 }
 
-/** One complete message inside of a buffer: type and length begin at `start`, the content is from `body` to `end`. */
+/**
+ * One complete message in a buffer. Its type and length begin at `start`, and its content spans
+ * `body` to `end`.
+ */
 export interface BufferedMessage {
   readonly type: number
   readonly buffer: Buffer
@@ -36,7 +39,10 @@ export function bytesOf({ buffer, start, end }: BufferedMessage): Buffer {
   return buffer.subarray(start, end)
 }
 
-/** Splits bytes into messages, without a copy where a packet has the whole one. The buffer for the rest doubles. */
+/**
+ * Splits a byte stream into messages. A message within one chunk is not copied. Partial messages go
+ * into a buffer that grows by doubling.
+ */
 export class FrameReader {
   private buffer: Buffer = Buffer.alloc(0)
   private start = 0
@@ -44,7 +50,7 @@ export class FrameReader {
   /** The buffer was allocated by this reader, so there may be free space after `end`. */
   private isOwn = false
 
-  /** The number of received bytes that belong to no complete message yet. */
+  /** The number of received bytes that are not yet part of a complete message. */
   get pending(): number {
     return this.end - this.start
   }
@@ -105,7 +111,7 @@ export class FrameReader {
   }
 }
 
-/** A message type as a person can read it: its letter in quotes, or its byte in hexadecimal. */
+/** Formats a message type as a quoted letter, or as a hex byte if it is not printable. */
 export function shown(type: number): string {
   const letter = String.fromCharCode(type)
   return /^[!-~]$/.test(letter) ? `'${letter}'` : `0x${type.toString(16).padStart(2, '0')}`

@@ -4,7 +4,7 @@ import { WireViolation } from './wire-violation.js'
 
 const REPLACEMENT = '\ufffd'
 
-/** Up to this length, a text is decoded faster in JavaScript than by a call into native code. */
+/** Up to this length, decoding in JavaScript is faster than calling native code. */
 const SHORT_BYTES_MAX = 10
 
 /** Decodes UTF-8; undefined for invalid bytes. */
@@ -26,7 +26,7 @@ function shortAscii(buffer: Buffer, start: number, end: number): string | undefi
 
 function longText(buffer: Buffer, start: number, end: number): string | undefined {
   const text = buffer.toString('utf8', start, end)
-  // A valid text may hold the replacement character, too, so the bytes are checked.
+  // Valid text may also contain the replacement character, so check the bytes.
   if (text.includes(REPLACEMENT) && !isUtf8(buffer.subarray(start, end))) return undefined
   return text
 }
@@ -34,7 +34,7 @@ function longText(buffer: Buffer, start: number, end: number): string | undefine
 /** Reads the fields of one message in order. Throws WireViolation. */
 export class MessageReader {
   private at: number
-  /** Set when a text was not valid UTF-8. The rest of the message can still be read. */
+  /** Set if a string was not valid UTF-8. The rest of the message is still readable. */
   hasBrokenText = false
 
   constructor(private readonly frame: BufferedMessage) {
@@ -61,7 +61,7 @@ export class MessageReader {
     return this.frame.buffer.readUInt32BE(this.take(4))
   }
 
-  /** Reads a text that ends with a zero byte. */
+  /** Reads a NUL-terminated string. */
   text(): string {
     const { buffer, end } = this.frame
     const start = this.at

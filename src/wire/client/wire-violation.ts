@@ -1,9 +1,9 @@
 import type { Violation } from '../../model/outcome.js'
 
-/** The number of bytes of an invalid message that a report shows at most. */
+/** The maximum number of bytes of an invalid message that a report shows. */
 export const VIOLATION_BYTES_MAX = 256
 
-/** The endpoint violated the protocol. `what` is one sentence without any value of the message. */
+/** The endpoint violated the protocol. `what` is one sentence that contains no data from the message. */
 export class WireViolation extends Error {
   override readonly name = 'WireViolation'
   constructor(

@@ -15,12 +15,12 @@ export class FrameReader {
   private size = 0
   private total = 0
 
-  /** The number of received bytes that belong to no complete message yet. */
+  /** The number of received bytes that are not yet part of a complete message. */
   get pending(): number {
     return this.size
   }
 
-  /** The number of all received bytes. */
+  /** The total number of bytes received. */
   get received(): number {
     return this.total
   }
@@ -56,7 +56,7 @@ export class FrameReader {
     }
   }
 
-  /** The first piece. Pieces are joined where it is shorter than `length` bytes. */
+  /** Returns the first chunk, after joining all chunks if it is shorter than `length` bytes. */
   private joined(length: number): Buffer {
     const first = this.pieces[0] ?? Buffer.alloc(0)
     if (first.length >= length) return first

@@ -21,7 +21,7 @@ export interface Parse {
   readonly kind: 'parse'
   readonly name: string
   readonly sql: string
-  /** 0 where the client does not specify the type. */
+  /** 0 if the client does not specify the type. */
   readonly parameterOids: readonly number[]
 }
 

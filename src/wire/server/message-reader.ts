@@ -1,6 +1,9 @@
 import { malformed } from './protocol-error.js'
 
-/** It is a protocol violation when a message is shorter or longer than its fields. */
+/**
+ * Reads a message's fields in order. A message that is shorter or longer than its fields is a
+ * protocol violation.
+ */
 export class MessageReader {
   private at = 0
   constructor(private readonly body: Buffer) {}
@@ -34,7 +37,7 @@ export class MessageReader {
     return text
   }
 
-  /** Four bytes of length, then as many bytes; a length of -1 is NULL. */
+  /** Reads a four-byte length and that many bytes. A length of -1 means NULL. */
   nullableBytes(): Buffer | null {
     const length = this.int32()
     if (length === -1) return null

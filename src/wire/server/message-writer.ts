@@ -34,7 +34,7 @@ export class MessageWriter {
     return this
   }
 
-  /** Writes a string and a zero byte. Zero bytes inside of the string are left out, because they would end it early. */
+  /** Writes a NUL-terminated string. NULs inside the string are dropped, because they would end it early. */
   cstring(text: string): this {
     return this.utf8(text.replaceAll('\0', '')).uint8(0)
   }
@@ -59,7 +59,7 @@ export class MessageWriter {
     return this.int32(Buffer.byteLength(value)).utf8(value)
   }
 
-  /** Everything that was written. Nothing more can be written. */
+  /** Returns everything written. Do not write to the writer afterwards. */
   take(): Buffer {
     return this.buffer.subarray(0, this.at)
   }

@@ -4,7 +4,7 @@ import { type Bind, readFrontendMessage } from './frontend-message.js'
 import { MessageReader } from './message-reader.js'
 import { MessageWriter } from './message-writer.js'
 
-/** The bytes of a message: its type, which a start-up packet does not have, its length and its body. */
+/** Serializes a message: its type (absent in a startup packet), length and body. */
 export function bytesOf({ type, body }: WireMessage): Buffer {
   const head = Buffer.alloc(type.length + 4)
   head.write(type, 'latin1')
@@ -25,22 +25,24 @@ export function query(sql: string): WireMessage {
   return frame('Q', (writer) => writer.cstring(sql))
 }
 
-/** CommandComplete, with the tag of a statement that is done. */
+/** Builds a CommandComplete. */
 export function completed(tag: string): WireMessage {
   return frame('C', (writer) => writer.cstring(tag))
 }
 
-/** ReadyForQuery, with the state of the transaction. */
+/** Builds a ReadyForQuery. */
 export function ready(status: TransactionStatus): WireMessage {
   return frame('Z', (writer) => writer.uint8(status.charCodeAt(0)))
 }
 
-/** Parse-, Bind- and CloseComplete (1, 2, 3), EmptyQueryResponse (I), CopyDone (c), NoData (n), PortalSuspended (s). */
+/**
+ * Builds a message without a body: ParseComplete (1), BindComplete (2), CloseComplete (3),
+ * EmptyQueryResponse (I), CopyDone (c), NoData (n) or PortalSuspended (s).
+ */
 export function bare(type: '1' | '2' | '3' | 'I' | 'c' | 'n' | 's'): WireMessage {
   return frame(type)
 }
 
-/** ParameterDescription, with the types of a statement's parameters. */
 export function parameterDescription(oids: readonly number[]): WireMessage {
   return frame('t', (writer) => {
     writer.uint16(oids.length)
@@ -48,7 +50,7 @@ export function parameterDescription(oids: readonly number[]): WireMessage {
   })
 }
 
-/** The begin of a COPY from the client (G) or to it (H). CSV is text (0) to the protocol. */
+/** Builds a CopyInResponse (G) or CopyOutResponse (H). The protocol treats CSV as text format (0). */
 export function copyResponse(type: 'G' | 'H', columnCount: number, format: 0 | 1): WireMessage {
   return frame(type, (writer) => {
     writer.uint8(format).uint16(columnCount)
@@ -61,13 +63,16 @@ export function tagOf({ type, body }: WireMessage): string | undefined {
   return type === 'C' ? new MessageReader(body).cstring() : undefined
 }
 
-/** What decides which messages answer this one; the names of statements and portals do not. */
+/**
+ * A key for the parts of a message that determine the shape of its response. It ignores statement
+ * and portal names.
+ */
 export function formOf(frame: WireMessage): string {
   const message = readFrontendMessage(frame)
   return message.kind === 'bind' ? `B${message.resultFormats}` : frame.type
 }
 
-/** The state of the transaction in a ReadyForQuery. */
+/** The transaction status in a ReadyForQuery. */
 export function statusOf({ body }: WireMessage): TransactionStatus {
   return String.fromCharCode(body[0] ?? 0) as TransactionStatus
 }
@@ -77,7 +82,10 @@ export function sqlstateOf(message: WireMessage): string | undefined {
   return message.type === 'E' ? fieldsOf(message).get('C') : undefined
 }
 
-/** Another text also removes the detail and the hint, which are in the server's own words. */
+/**
+ * Changes an error's SQLSTATE or message. A new message also removes the detail and hint, which
+ * would keep the server's wording.
+ */
 export function errorWith(
   error: WireMessage,
   { sqlstate, message }: { readonly sqlstate?: string; readonly message?: string },
@@ -102,7 +110,7 @@ export function errorResponse({ severity, sqlstate, message }: ErrorReport): Wir
   return errorOf(Object.entries({ S: severity, V: severity, C: sqlstate, M: message }))
 }
 
-/** The error that ends a connection whose server cannot be reached. */
+/** Builds the fatal error for a client whose server is unreachable. */
 export function noServer(message: string): WireMessage {
   return errorResponse({ severity: 'FATAL', sqlstate: '08001', message })
 }
@@ -124,7 +132,7 @@ function fieldsOf({ body }: WireMessage): ReadonlyMap<string, string> {
   return fields
 }
 
-/** A column as a RowDescription tells it. */
+/** A column in a RowDescription. */
 export interface DescribedColumn {
   readonly name: string
   readonly table: number
@@ -170,7 +178,7 @@ export function cellsOf({ body }: WireMessage): Row {
   return reader.list(reader.uint16(), () => reader.nullableBytes())
 }
 
-/** `lengthOf` gives the length that is sent for a cell, which a fault may get wrong. */
+/** `lengthOf` returns the length to send for a cell, so that a mutant can send a wrong one. */
 export function dataRow(
   row: Row,
   lengthOf: (cell: Buffer, at: number) => number = ({ length }) => length,

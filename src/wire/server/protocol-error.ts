@@ -10,7 +10,7 @@ export class ProtocolError extends Error {
   }
 }
 
-/** It ends the connection, because nothing that follows can be interpreted reliably. */
+/** A malformed message is fatal, because nothing after it can be parsed reliably. */
 export function malformed(what: string): ProtocolError {
   return new ProtocolError(what, '08P01', true)
 }

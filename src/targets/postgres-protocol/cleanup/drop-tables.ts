@@ -18,7 +18,7 @@ export async function dropTablesOf(
   const drop = (parts: readonly string[]) =>
     query(`DROP TABLE ${parts.map(quoteIdentifier).join('.')} CASCADE`)
   let left = found.rows.map(([database, table]) => [database ?? '', schema, table ?? ''])
-  // A table that a foreign key refers to takes another round.
+  // A table that a foreign key references can only be dropped in a later round.
   for (;;) {
     const failed: string[][] = []
     let reason: string | undefined

@@ -5,9 +5,9 @@ import { type Asked, dropLeftovers, leftoversQuery } from './leftovers.js'
 
 /** Drops the scopes of one target, and checks at the end that they are gone. */
 export class DroppedScopes {
-  /** By its schema: whether it may contain altered tables. */
+  /** For each scope's schema: whether it may contain altered tables. */
   private readonly all = new Map<string, boolean>()
-  /** By the name that was looked for: why something has stayed, or may have. */
+  /** For each name that was searched for: why objects were, or may have been, left behind. */
   private readonly failures = new Map<string, readonly string[]>()
 
   constructor(private readonly profile: Profile) {}
@@ -17,7 +17,7 @@ export class DroppedScopes {
     return [...this.failures.values()].flat()
   }
 
-  /** Says whether all of it is gone. */
+  /** Returns true if the whole scope was dropped. */
   async drop(node: Asked, schema: string, hasAltered: boolean): Promise<boolean> {
     const isRisky = hasAltered || this.all.get(schema) === true
     const { kept } = await dropLeftovers(node, schema, { profile: this.profile, isRisky })
@@ -28,9 +28,10 @@ export class DroppedScopes {
   }
 
   /**
-   * Drops again what is still there. What stood in the way, such as an aborted transaction, may be gone by now. And a server with a
-   * pool of connections may have run a DROP in the open transaction of another client, and rolled it back later. One failure ends
-   * this, because each may take long.
+   * Drops whatever still exists. An earlier obstacle, such as an aborted transaction, may be gone
+   * by now. Also, a server with a connection pool may have run a DROP inside another client's open
+   * transaction, which was later rolled back. Stops at the first failure, because each attempt can
+   * be slow.
    */
   async finish(homes: () => Promise<readonly Asked[]>): Promise<void> {
     if (this.all.size === 0) return

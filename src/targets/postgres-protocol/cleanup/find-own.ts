@@ -16,11 +16,14 @@ import { type Asked, detach, refusalOf } from './leftovers.js'
 export interface LeftoverObject {
   readonly kind: 'schema' | 'database'
   readonly name: string
-  /** The database of a schema, where it is not the one that the client is connected to. */
+  /** The schema's database, if it differs from the one that the client is connected to. */
   readonly inDatabase?: string
 }
 
-/** Queries for the schemas. Few endpoints support all of them, so the first that is answered counts. */
+/**
+ * Alternative queries that list schemas. Few endpoints support all of them, so the first that
+ * succeeds is used.
+ */
 const SCHEMAS = [
   'SELECT database_name, schema_name FROM duckdb_schemas()',
   'SELECT catalog_name, schema_name FROM information_schema.schemata',
@@ -29,7 +32,10 @@ const SCHEMAS = [
 const DATABASES = 'SELECT database_name FROM duckdb_databases()'
 const CANCEL_GRACE_MS = 2000
 
-/** Finds and drops goldeneye's names on an endpoint. It makes nothing there. A class because it owns connections. */
+/**
+ * Finds and drops goldeneye's objects on an endpoint, and creates nothing there. Owns connections,
+ * so call `close`.
+ */
 export class OwnNamesOnEndpoint {
   /** Filled by close(): the checkpoints that failed. */
   readonly warnings: string[] = []
@@ -37,7 +43,7 @@ export class OwnNamesOnEndpoint {
 
   constructor(private readonly nodes: readonly (Asked & Pick<PgNode, 'close'>)[]) {}
 
-  /** Throws UsageError where no node can be reached. */
+  /** Throws UsageError if no node is reachable. */
   static async open(endpoints: readonly ConnectionSettings[]): Promise<OwnNamesOnEndpoint> {
     const nodes = endpoints.map((endpoint) => new PgNode(endpoint, generic, CANCEL_GRACE_MS))
     const tried = await Promise.allSettled(nodes.map((node) => node.connected()))
@@ -48,7 +54,7 @@ export class OwnNamesOnEndpoint {
     throw reason instanceof ConnectFailure ? reason.asUsageError() : reason
   }
 
-  /** Searches all nodes. Throws an Error where nothing is found and a node could not be searched. */
+  /** Searches all nodes. Throws if nothing was found and at least one node could not be searched. */
   async find(): Promise<readonly LeftoverObject[]> {
     const tried = await Promise.allSettled(this.nodes.map((node) => findOn(node)))
     const found = tried.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
@@ -57,7 +63,7 @@ export class OwnNamesOnEndpoint {
     return [...new Map(found.map((one) => [keyOf(one), one])).values()]
   }
 
-  /** Returns the reason where it could not be dropped. */
+  /** Returns the reason if the object could not be dropped. */
   async drop(found: LeftoverObject): Promise<string | undefined> {
     this.hasDropped = true
     const refused: { readonly node: Asked; readonly reason: string }[] = []
@@ -66,12 +72,12 @@ export class OwnNamesOnEndpoint {
       if (reason !== undefined) refused.push({ node, reason })
     }
     if (refused.length === this.nodes.length) return refused[0]?.reason
-    // Where nodes share their data, the first has dropped it for all, and the others refuse.
+    // If nodes share their data, the first DROP removes the object everywhere and the others fail.
     for (const { node, reason } of refused) if (await isStillOn(node, found)) return reason
     return undefined
   }
 
-  /** Moves what a killed run left in the write-ahead log into the file. */
+  /** Flushes what a killed run left in the write-ahead log to the database file. */
   private async checkpoint(): Promise<void> {
     for (const node of this.nodes) {
       const query = (sql: string) => node.query(sql)
@@ -89,7 +95,7 @@ export class OwnNamesOnEndpoint {
   }
 }
 
-/** Databases first: schemas inside them are left out, because they go with the database. */
+/** Lists databases first, and omits their schemas, which disappear with the database. */
 async function findOn(node: Asked): Promise<readonly LeftoverObject[]> {
   const databases = rowsOf(await node.query(DATABASES)) ?? []
   const current = rowsOf(await node.query('SELECT current_database()'))?.[0]?.[0]
@@ -133,11 +139,11 @@ async function dropSchema(
   if (inDatabase === undefined) return plainly()
   const place = quoteIdentifier(inDatabase)
   const refusal = await refusalOf(node, `DROP SCHEMA ${place}.${quoted} CASCADE`)
-  // Some endpoints have one database, and give it another name in their catalog.
+  // Some endpoints have a single database, which their catalog lists under a different name.
   return refusal === undefined || (await plainly()) === undefined ? undefined : refusal
 }
 
-/** Waits, because a replica may show for a while what was dropped. */
+/** Polls, because a replica may still list a dropped object for a while. */
 async function isStillOn(node: Asked, gone: LeftoverObject): Promise<boolean> {
   const isThere = async () =>
     (await findOn(node).catch(() => [])).some((one) => keyOf(one) === keyOf(gone))

@@ -6,10 +6,13 @@ import { OWN_PREFIX } from '../../own-names.js'
 import { type PgNode, reasonOf } from '../pg-node.js'
 import { dropTablesOf } from './drop-tables.js'
 
-/** Rows with a verb and the name that it removes: `prefix` itself, and names that continue it after `_`. */
+/**
+ * Builds a query for the objects named `prefix` or `prefix_*`. Each row has the command that
+ * removes the object, and its name.
+ */
 export function leftoversQuery(profile: Profile, prefix: string): string {
   const start = prefix.endsWith('_') ? prefix : `${prefix}_`
-  // substr instead of starts_with or LIKE: every dialect has it, and `_` is no wildcard in it.
+  // Use substr instead of starts_with or LIKE: every dialect has it, and it does not treat `_` as a wildcard.
   const isOurs = (column: string) =>
     `(${column} = ${quoteString(prefix)} OR substr(${column}, 1, ${start.length}) = ${quoteString(start)})`
   if (!profile.capabilities.has('duckdb-catalog'))
@@ -20,10 +23,10 @@ SELECT 'DROP SCHEMA', schema_name FROM duckdb_schemas()
 WHERE ${isOurs('schema_name')} AND NOT ${isOurs('database_name')}`
 }
 
-/** A node, or another kind of server that answers statements of this program's own. */
+/** A node, or any other server that can run goldeneye's internal statements. */
 export type Asked = Pick<PgNode, 'query'>
 
-/** What became of the schemas and databases that belong to a name. */
+/** The result of dropping the schemas and databases with a given prefix. */
 export interface Removal {
   readonly dropped: readonly string[]
   /** What could not be dropped, with the reason. */
@@ -54,7 +57,7 @@ export async function dropLeftovers(
         : (blocked ?? (await refusalOf(node, `DROP SCHEMA ${quoted} CASCADE`)))
     tried.push({ name, refusal })
   }
-  // Where the answer to a DROP was lost, or it was sent twice for that, the name may be gone all the same.
+  // A DROP may have succeeded even if its response was lost, or if a retry of it failed.
   const refused = tried.filter(({ refusal }) => refusal !== undefined)
   const left = refused.length > 0 ? await query(leftoversQuery(profile, prefix)) : undefined
   const kept = refused.filter(
@@ -64,7 +67,10 @@ export async function dropLeftovers(
   return { dropped, kept: kept.map(({ name, refusal }) => `${name}: ${refusal}`) }
 }
 
-/** The current database cannot be detached. A killed run may have left a shared session in one of goldeneye's. */
+/**
+ * Switches away from a goldeneye database, because the current database cannot be detached. A
+ * killed run may have left a shared session in one.
+ */
 async function leaveOwnDatabase(node: Asked): Promise<void> {
   const current = firstCell(await node.query('SELECT current_database()'))
   if (!current?.startsWith(OWN_PREFIX)) return
@@ -76,11 +82,11 @@ WHERE NOT internal AND NOT starts_with(database_name, ${quoteString(OWN_PREFIX)}
   if (name) await node.query(`USE ${quoteIdentifier(name)}`)
 }
 
-/** Returns the reason where a database could not be detached. */
+/** Returns the reason if the database could not be detached. */
 export async function detach(node: Asked, quoted: string): Promise<string | undefined> {
   await leaveOwnDatabase(node)
   const refusal = await refusalOf(node, `DETACH ${quoted}`)
-  // A server with a parser of its own may accept only one of the two spellings.
+  // A server with its own parser may accept only one of the two spellings.
   if (refusal === undefined) return undefined
   return (await refusalOf(node, `DETACH DATABASE ${quoted}`)) === undefined ? undefined : refusal
 }

@@ -5,7 +5,10 @@ import { firstCell } from '../../first-cell.js'
 
 type Query = (sql: string) => Promise<Outcome>
 
-/** Throws UsageError where every statement may change everything in another database than the user has named for it. */
+/**
+ * Throws UsageError if `--unprotected` names a different database than the one the endpoint is
+ * connected to.
+ */
 export async function verifyNamed(
   unprotected: string | undefined,
   { address, query }: { readonly address: string; readonly query: Query },
@@ -20,8 +23,9 @@ export async function verifyNamed(
 }
 
 /**
- * Makes a schema and a table, and checks where they are: some servers acknowledge statements that they ignore.
- * Throws UsageError where a case would have no schema of its own; returns the error of a missing privilege or space.
+ * Creates a schema and a table, and checks that the table ends up in that schema: some servers
+ * acknowledge statements that they ignore. Throws UsageError if a case would not get its own
+ * schema. Returns the server's error if a privilege or disk space is missing.
  */
 export async function verifyOwnPlace(
   name: string,
@@ -39,7 +43,7 @@ export async function verifyOwnPlace(
   )
   const places = found.kind === 'rows' ? found.rows.map(([place]) => place ?? '') : []
   const elsewhere = places.filter((place) => place !== name)
-  // This is safe, because nobody else has a table of this name.
+  // This is safe because the table name is unique to this check.
   for (const place of elsewhere)
     await query(`DROP TABLE ${quoteIdentifier(place)}.${quoteIdentifier(table)}`)
   await query(`DROP SCHEMA ${schema} CASCADE`)

@@ -12,7 +12,7 @@ export function psqlShell(settings: ConnectionSettings, schema: string): Shell {
   }
 }
 
-/** The command line that removes something: a verb such as `DROP SCHEMA`, and a name. */
+/** Builds a psql command line that removes an object. `verb` is a command such as `DROP SCHEMA`. */
 export function psqlRemoval(settings: ConnectionSettings, verb: string, name: string): string {
   const cascade = verb === 'DROP SCHEMA' ? ' CASCADE' : ''
   return `${psqlCommand(settings)} -c ${shellWord(`${verb} ${quoteIdentifier(name)}${cascade}`)}`

@@ -26,16 +26,16 @@ import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
 import { classOfPgError } from '../sqlstate.js'
 import type { OwedAnswer, Paging } from './script.js'
 
-/** A larger result ends the connection: it would fill this process's memory, and no oracle needs it. */
+/** A larger result closes the connection: it would exhaust this process's memory, and no oracle needs it. */
 export const RESULT_BYTES_MAX = 256 << 20
 
-/** Roughly the bytes of memory that a row and a cell take in addition to their text. */
+/** Approximate memory overhead of a row and of a cell, in addition to their text. */
 const ROW_BYTES = 64
 const CELL_BYTES = 16
 
 const DATA_ROW = 'D'.charCodeAt(0)
 
-/** The requests that have one answer of their own, which an endpoint may leave out. */
+/** Message names of the requests that get their own response, for reporting that an endpoint omitted it. */
 const UNANSWERED: Readonly<Partial<Record<OwedAnswer['kind'], string>>> = {
   parse: 'Parse',
   bind: 'Bind',
@@ -46,7 +46,7 @@ const UNANSWERED: Readonly<Partial<Record<OwedAnswer['kind'], string>>> = {
 
 interface OpenResult {
   readonly columns: readonly Column[]
-  /** Whether a column's cells are read with a character for each byte. */
+  /** For each column: whether its cells are decoded as one character per byte. */
   readonly isBinary: readonly boolean[]
   readonly rows: Cell[][]
   /** Rows since the last Execute. */
@@ -56,16 +56,17 @@ interface OpenResult {
 /** A COPY TO STDOUT that is being read. */
 interface OpenCopy {
   readonly columns: number
-  /** Undefined for a COPY that the plan itself has written, in any format: its data is dropped. */
+  /** Undefined for a COPY that is in the plan itself. That can have any format, so its data is discarded. */
   readonly format: 'text' | 'binary' | undefined
   readonly data: Buffer[]
-  /** Set at the end of the data. */
+  /** Set when CopyDone arrives. */
   rows: readonly Row[] | undefined
 }
 
 /**
- * Makes outcomes of the answers to one script, and returns what has to be sent next. Throws WireViolation for a message
- * that is not allowed at its place; a violation inside of a message becomes the outcome of its statement.
+ * A state machine that turns the responses to one message batch into outcomes, and returns what to
+ * send next. An out-of-order message throws WireViolation. A violation inside a message becomes the
+ * outcome of its statement.
  */
 export class Answers {
   readonly outcomes: Outcome[] = []
@@ -73,19 +74,22 @@ export class Answers {
   private readonly owed: OwedAnswer[]
   private result: OpenResult | undefined
   private copy: OpenCopy | undefined
-  /** The columns of a statement that was described before it is executed. */
+  /** The columns of a statement that was described before its execution. */
   private known: readonly Column[] | undefined
-  /** The first violation in the answer to the current statement. */
+  /** The first violation in the response to the current statement. */
   private flaw: WireViolation | undefined
-  /** After an error only ReadyForQuery may come. */
+  /** After an error, only ReadyForQuery is allowed. */
   private hasFailed = false
-  /** Whether the description of a statement has begun with its parameters, as it must even if there are none. */
+  /**
+   * Whether a ParameterDescription has arrived. It must start a statement's description, even
+   * without parameters.
+   */
   private hasParameters = false
   private bytes = 0
 
   constructor(
     owed: readonly OwedAnswer[],
-    /** For the first COPY that asks for data. A further one gets none. */
+    /** The data for the first COPY FROM STDIN. Later ones get no data. */
     private data: Uint8Array = NO_DATA,
   ) {
     this.owed = [...owed]
@@ -95,17 +99,20 @@ export class Answers {
     return this.owed.length === 0
   }
 
-  /** Whether the last answer has broken the protocol. Extra messages after it are dropped, so that timing does not change the reply. */
+  /**
+   * Whether the last response violated the protocol. Extra messages after it are dropped, so that
+   * timing does not change the reply.
+   */
   get isBroken(): boolean {
     return this.outcomes.at(-1)?.kind === 'violation'
   }
 
-  /** Grows with every row and every statement that is done. */
+  /** Increases with every row and every completed statement. */
   get progress(): number {
     return this.bytes + this.outcomes.length
   }
 
-  /** Takes one message and returns what to send because of it. Throws WireViolation and TooLarge. */
+  /** Handles one message and returns the bytes to send in response. Throws WireViolation and TooLarge. */
   take(frame: BufferedMessage): Buffer | undefined {
     if (frame.type === DATA_ROW) return this.takeRow(frame)
     const message = readMessage(frame)
@@ -168,7 +175,7 @@ export class Answers {
     this.owed.shift()
   }
 
-  /** Without a description of the portal, rows are read as the client knows them. */
+  /** If the portal is not described, rows are decoded with the columns that the client already knows. */
   private bound(frame: BufferedMessage): undefined {
     const head = this.owed[0]
     if (head?.kind !== 'bind') throw this.notNow(frame)
@@ -177,12 +184,15 @@ export class Answers {
     this.known = columns?.map((column, at) => inFormat(column, isBinaryAt(head.formats, at)))
   }
 
-  /** The rows of a portal that nobody has described. */
+  /** Starts a result for a portal that was not described. */
   private openKnown(): void {
     if (this.head === 'execute' && !this.result && !this.copy && this.known) this.open(this.known)
   }
 
-  /** What is bound to them is not what the endpoint then reads, if it expects other types. */
+  /**
+   * Checks the parameter types: if the endpoint expects different ones, it would misread the bound
+   * binary values.
+   */
   private describedParameters(oids: readonly number[], frame: BufferedMessage): undefined {
     const head = this.owed[0]
     this.hasParameters = true
@@ -273,7 +283,7 @@ export class Answers {
     return { kind: 'rows', columns, rows, tag: verb, count }
   }
 
-  /** The page is full, or the endpoint has left out rows. */
+  /** Handles PortalSuspended. The page must be full; otherwise the endpoint has skipped rows. */
   private suspended(frame: BufferedMessage): Buffer | undefined {
     const { paging, result } = this
     if (!paging || !result) throw this.notNow(frame)
@@ -306,12 +316,12 @@ export class Answers {
     const next = this.owed.findIndex(({ kind }) => kind === 'sync')
     const skipped = this.owed.splice(0, next < 0 ? this.owed.length : next)
     if (next < 0) return this.endPages()
-    // The endpoint ignores all of it up to the Sync that it is waiting for.
+    // Send the deferred messages now: the endpoint ignores them, but waits for the Sync among them.
     const held = skipped.flatMap((owed) => (owed.kind === 'held' ? [owed.bytes] : []))
     return held.length === 0 ? undefined : Buffer.concat(held)
   }
 
-  /** Removes what was held back at this place of the script, so that it can be sent. */
+  /** Removes the deferred messages at this position in the queue and returns them for sending. */
   private takeHeld(at: number): Buffer | undefined {
     const held = this.owed[at]
     if (held?.kind !== 'held') return undefined
@@ -323,7 +333,7 @@ export class Answers {
     const isAnswered = this.head === 'query' && this.outcomes.length > 0
     if ((this.head !== 'sync' && !isAnswered) || this.result || this.copy) throw this.notNow(frame)
     this.owed.shift()
-    // A driver does not go on with a statement that has failed.
+    // Like a driver, do not send the remaining messages of a failed statement.
     if (this.hasFailed && this.owed[0]?.kind === 'held') this.owed.length = 0
     this.hasFailed = false
     this.status = status
@@ -361,7 +371,7 @@ export class Answers {
     }
   }
 
-  /** During COPY FROM STDIN a server ignores Sync, so one that was already sent is sent again. */
+  /** A server ignores Sync during COPY FROM STDIN, so a Sync that was already sent is sent again. */
   private sendCopy(frame: BufferedMessage): Buffer {
     if (!this.isRunning || this.result || this.copy) throw this.notNow(frame)
     const data = copyMessages(this.data)
@@ -372,7 +382,7 @@ export class Answers {
     return wasSynced ? Buffer.concat([data, serialize.sync()]) : data
   }
 
-  /** Ends the current statement with its outcome, or with the violation in its answer. */
+  /** Finishes the current statement with its outcome, or with the violation found in its response. */
   private push(outcome: Outcome): void {
     this.outcomes.push(this.flaw?.asOutcome() ?? outcome)
     this.flaw = undefined
@@ -404,7 +414,7 @@ export class Answers {
 
 const NO_DATA = new Uint8Array()
 
-/** One format holds for all columns. */
+/** A single format code applies to all columns. */
 function isBinaryAt(formats: string, at: number): boolean {
   return (formats.length === 1 ? formats : formats[at]) === '1'
 }
@@ -415,7 +425,7 @@ function inFormat(column: Column, isBinary: boolean): Column {
   return { ...column, type: isBinary ? { ...type, format: 'binary' } : type }
 }
 
-/** A column as it is described to a client that has asked for text. */
+/** Marks a column that is described as binary although the client asked for text. */
 function unasked(column: Column): Column {
   const { type } = column
   const isBinary = type.kind === 'pg' && type.format === 'binary'
@@ -424,7 +434,7 @@ function unasked(column: Column): Column {
 
 type CopyMessage = Extract<BackendMessage, { readonly isBinary: boolean }>
 
-/** COPY transmits no names and no types of columns. */
+/** COPY does not transmit column names or types. */
 function copyResult(copy: OpenCopy | undefined) {
   if (!copy?.format) return undefined
   const format = copy.format === 'binary' ? { format: copy.format } : {}

@@ -11,24 +11,27 @@ interface ScramSession {
   readonly response: string
 }
 
-/** The client's side of SCRAM-SHA-256, in a module of node-postgres. `socket` is for channel binding. */
+/** The SCRAM-SHA-256 client from node-postgres. `socket` is used for channel binding. */
 interface Scram {
   startSession(mechanisms: readonly string[], socket?: Socket, iterationsMax?: number): ScramSession
-  /** Replaces the response of the session. */
+  /** Overwrites `session.response`. */
   continueSession(
     session: ScramSession,
     password: string,
     challenge: string,
     socket?: Socket,
   ): Promise<void>
-  /** Throws where the server does not know the password. */
+  /** Throws if the server fails to prove that it knows the password. */
   finalizeSession(session: ScramSession, proof: string): void
 }
 
 const library = () => createRequire(import.meta.url)('pg/lib/crypto/sasl.js') as Scram
 const NO_LIMIT = 0
 
-/** A user's login, without the connection. It answers what an endpoint asks, unless `require_auth` or `channel_binding` does not allow it. */
+/**
+ * Builds the responses to an endpoint's authentication requests, subject to `require_auth` and
+ * `channel_binding`. Does no I/O.
+ */
 export class Authentication {
   private isAsked = false
   private scram: ScramSession | undefined
@@ -48,7 +51,7 @@ export class Authentication {
     return serialize.startup({ user, database, ...said, ...(options && { options }) })
   }
 
-  /** Undefined where the endpoint does not wait for an answer. */
+  /** Returns undefined if the request needs no response. */
   async answer(request: Buffer): Promise<Buffer | undefined> {
     const { settings, bound } = this
     const { user, password = '' } = settings
@@ -85,7 +88,7 @@ export class Authentication {
     throw asksFor(settings, kind)
   }
 
-  /** Throws ConnectFailure for a method that the user does not want. */
+  /** Throws ConnectFailure if the user's settings forbid the method. */
   private allow(method: string, mechanisms: readonly string[] = []): void {
     const { settings } = this
     const { requireAuth, channelBinding } = settings
@@ -107,7 +110,7 @@ function md5(bytes: Buffer): string {
   return createHash('md5').update(bytes).digest('hex')
 }
 
-/** `password,md5` allows only these methods, `!password,!md5` all others. */
+/** `password,md5` allows only these methods. `!password,!md5` allows all others. */
 function isAllowed(method: string, requireAuth: string | undefined): boolean {
   if (requireAuth === undefined) return true
   const listed = requireAuth.split(',').map((one) => one.trim())

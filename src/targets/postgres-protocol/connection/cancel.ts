@@ -5,7 +5,7 @@ import { ConnectFailure } from './connect-failure.js'
 import type { CancelKey } from './log-in.js'
 import { openTransport } from './transport.js'
 
-/** How long the caller waits for the server to take a request. */
+/** How long the caller waits for the server to process a request. */
 const TIMEOUT_MS = 2000
 /** How long the socket stays open in the background if the server does not close it. */
 const LINGER_MS = 30_000
@@ -16,9 +16,10 @@ const SPACING_MS = 100
 const turns = new Map<string, Promise<unknown>>()
 
 /**
- * Sends a cancel request as libpq's PQcancel does: unencrypted, on a new connection that the server closes.
- * duckgres counts a request over TLS as a failed login, and PgBouncer 1.18 crashes if the client closes first.
- * Only the session shows whether it was cancelled, so no failure is reported.
+ * Sends a cancel request as libpq's PQcancel does: unencrypted, on a new connection that the server
+ * closes. duckgres counts a request over TLS as a failed login, and PgBouncer 1.18 crashes if the
+ * client closes first. Failures are not reported, because only the session can show whether the
+ * statement was canceled.
  */
 export async function requestCancel(
   settings: ConnectionSettings,
@@ -42,7 +43,7 @@ async function send(
   isDirectTls: boolean,
 ): Promise<void> {
   try {
-    // Statements have to be cancelled even when the time of the run is over, so its signal does not count here.
+    // Ignore the run's deadline signal: statements must be canceled even after it.
     const reached = { ...settings, over: undefined }
     const { socket } = await openTransport(reached, isDirectTls ? 'tls' : 'plain', TIMEOUT_MS)
     const closed = new Promise((resolve) => socket.once('close', resolve))

@@ -1,6 +1,6 @@
 import { UsageError } from '../../../model/errors.js'
 
-/** Why no connection could be made, where another attempt may help, later or with another encryption. */
+/** Connection failures for which a retry may help, either later or with different encryption. */
 export type ConnectFailureReason =
   | 'absent'
   | 'starting'
@@ -9,16 +9,16 @@ export type ConnectFailureReason =
   | 'no-tls'
   | 'banned'
 
-/** Why a connection could not be made. `message` and `hint` are for people and hold no password. */
+/** A failed connection attempt. `message` and `hint` are shown to the user and never contain a password. */
 export class ConnectFailure extends Error {
   override readonly name = 'ConnectFailure'
   constructor(
     message: string,
     readonly hint: string,
     readonly obstacle?: ConnectFailureReason,
-    /** The endpoint does not understand the request for TLS, and may expect TLS from the first byte. */
+    /** The endpoint did not understand the SSLRequest, and may expect direct TLS. */
     readonly isQuestionUnknown = false,
-    /** The SQLSTATE of the endpoint's own refusal. */
+    /** The SQLSTATE, if the endpoint rejected the connection with an error. */
     readonly sqlstate?: string,
   ) {
     super(message)

@@ -7,7 +7,7 @@ import { logIn, type Welcome } from './log-in.js'
 import { type Encryption, openTransport } from './transport.js'
 
 export const CONNECT_TIMEOUT_MS = 10_000
-/** For the test whether an endpoint that refused the connection expects TLS from the first byte. */
+/** Timeout for checking whether an endpoint that rejected the connection expects direct TLS. */
 const DIRECT_TIMEOUT_MS = 2_000
 
 interface ConnectAttempt {
@@ -15,7 +15,10 @@ interface ConnectAttempt {
   readonly encryption: Encryption
 }
 
-/** With TLS where the settings want it and the endpoint has it. Throws ConnectFailure. */
+/**
+ * Connects and logs in, using TLS if the settings ask for it and the endpoint supports it. Throws
+ * ConnectFailure.
+ */
 export async function connectEndpoint(settings: ConnectionSettings): Promise<Welcome> {
   const attempts: ConnectAttempt[] = []
   for (const encryption of encryptionsFor(settings)) {
@@ -39,7 +42,7 @@ export async function connectEndpoint(settings: ConnectionSettings): Promise<Wel
   throw failure
 }
 
-/** Whether the endpoint accepts TLS from the first byte, without a request for it. */
+/** Whether the endpoint accepts direct TLS, without an SSLRequest. */
 async function takesDirectTls(settings: ConnectionSettings): Promise<boolean> {
   const direct = { ...settings, sslMode: 'no-verify', sslNegotiation: 'direct' } as const
   try {
@@ -52,7 +55,7 @@ async function takesDirectTls(settings: ConnectionSettings): Promise<boolean> {
   }
 }
 
-/** The failure of an encrypted connection says more than a refusal to connect without TLS. */
+/** Picks the failure to report. A failed TLS attempt explains more than a rejected plaintext attempt. */
 function mostTelling(attempts: readonly ConnectAttempt[]): ConnectAttempt {
   const known = attempts.filter(({ failure }) => failure.obstacle !== 'no-tls')
   const encrypted = known.find(
@@ -61,7 +64,10 @@ function mostTelling(attempts: readonly ConnectAttempt[]): ConnectAttempt {
   return encrypted ?? known.at(-1) ?? (attempts.at(-1) as ConnectAttempt)
 }
 
-/** Whether the same user might get in over TLS. PostgreSQL says "no encryption" to everybody whom it refuses. */
+/**
+ * Whether the same user might be accepted over TLS. PostgreSQL's message says "no encryption"
+ * whatever its reason for rejecting a client.
+ */
 async function takesTls(settings: ConnectionSettings): Promise<boolean> {
   const asked: ConnectionSettings = { ...settings, sslMode: 'no-verify', password: undefined }
   if (socketOf(asked) !== undefined) return false
@@ -74,7 +80,10 @@ async function takesTls(settings: ConnectionSettings): Promise<boolean> {
   }
 }
 
-/** What is tried, one after the other, while the endpoint refuses because of the encryption. */
+/**
+ * The encryption modes to try in order, for as long as the endpoint rejects the connection because
+ * of encryption.
+ */
 function encryptionsFor(settings: ConnectionSettings): readonly Encryption[] {
   // As in libpq, a Unix socket is never encrypted.
   if (socketOf(settings) !== undefined) return ['plain']
@@ -90,7 +99,10 @@ function encryptionsFor(settings: ConnectionSettings): readonly Encryption[] {
   }
 }
 
-/** Some servers close the connection at the request for TLS, or answer it with an error. */
+/**
+ * Whether a different encryption mode may succeed. Some servers respond to an SSLRequest with an
+ * error or by disconnecting.
+ */
 function mayDependOn(encryption: Encryption, { obstacle }: ConnectFailure): boolean {
   const isNoAnswer = obstacle === 'crowded' || obstacle === 'no-tls'
   return obstacle === 'encryption' || (encryption === 'offered' && isNoAnswer)

@@ -5,9 +5,9 @@ import { addressOf, type ConnectionSettings, socketOf } from '../settings/connec
 import { ConnectFailure, type ConnectFailureReason } from './connect-failure.js'
 import { NoAnswer } from './limits.js'
 
-/** Why there is no connection, in sentences for people. None of them holds a password. */
+// User-facing explanations of connection failures. None of them contains a password.
 
-/** Nothing can be reached at the address. */
+/** Nothing is reachable at the address. */
 export function unreachableEndpoint(settings: ConnectionSettings, code: string): ConnectFailure {
   const address = addressOf(settings)
   const isSocket = socketOf(settings) !== undefined
@@ -40,7 +40,7 @@ export function unreachableEndpoint(settings: ConnectionSettings, code: string):
   }
 }
 
-/** The server took a connection, and then ended. */
+/** The server accepted a connection and then exited. */
 export function endedByClient(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The server on ${addressOf(settings)} ends when a client connects: it closed the connection, and now nothing listens there.`,
@@ -54,7 +54,10 @@ function obstacleOfCode(code: string): ConnectFailureReason | undefined {
   return code === 'EAGAIN' ? 'crowded' : 'absent'
 }
 
-/** A proxy in front of a server that is still starting may take connections already. */
+/**
+ * Closing and silence are retryable: a proxy may accept connections while the server behind it is
+ * still starting.
+ */
 const OBSTACLE_OF = {
   http: undefined,
   garbage: undefined,
@@ -62,7 +65,10 @@ const OBSTACLE_OF = {
   silence: 'starting',
 } as const
 
-/** Something is at the address, but it is no PostgreSQL server. It has sent this text, or nothing before an error. */
+/**
+ * Something listens at the address, but it is not a PostgreSQL server. `text` is what it sent
+ * before `error`, and may be empty.
+ */
 export function foreignEndpoint(
   settings: ConnectionSettings,
   text: string,
@@ -102,7 +108,7 @@ type Trouble = Partial<NodeJS.ErrnoException> & {
   readonly reason?: string
 }
 
-/** OpenSSL gives a short reason, and a message with positions in its source code. */
+/** Prefers OpenSSL's short reason to its message, which contains source code positions. */
 function wordsOf({ code = '', reason, message }: Trouble): string {
   return code.startsWith('ERR_SSL_') ? (reason ?? message) : message
 }
@@ -157,7 +163,7 @@ function ownCertificateRefused(settings: ConnectionSettings, message: string): C
   )
 }
 
-/** Authentication methods that goldeneye does not speak, by their numbers in the protocol. */
+/** Authentication methods that goldeneye does not support, by protocol code. */
 const METHODS: Readonly<Record<number, string>> = {
   2: 'Kerberos',
   6: 'SCM credentials',
@@ -173,7 +179,7 @@ export function asksFor(settings: ConnectionSettings, method: number): ConnectFa
   )
 }
 
-/** The time of the run was over before the endpoint had answered the login. */
+/** The run's deadline passed before the endpoint responded to the login. */
 export function loginCut(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
     `The time of the run was over before ${addressOf(settings)} had answered the login.`,
@@ -184,7 +190,10 @@ export function loginCut(settings: ConnectionSettings): ConnectFailure {
 const BAN =
   /too many (?:failed|(?:authentication|login) (?:failures|attempts))|\b(?:is|been|temporarily) (?:banned|blocked|locked out)\b/i
 
-/** Recognizes the error of a server that locks a client out. No SQLSTATE stands for that. */
+/**
+ * Recognizes a server that locks a client out. This matches the message, because there is no
+ * SQLSTATE for a ban.
+ */
 export function findBan(settings: ConnectionSettings, message: string): ConnectFailure | undefined {
   if (!BAN.test(message)) return undefined
   return new ConnectFailure(
@@ -228,7 +237,10 @@ export function loginFailed(settings: ConnectionSettings, error: Trouble): Conne
   )
 }
 
-/** PostgreSQL says in each of these messages whether the connection was encrypted; that need not be the reason. */
+/**
+ * PostgreSQL always mentions whether the connection was encrypted, even if that is not why it was
+ * rejected.
+ */
 function noLine(settings: ConnectionSettings, message: string): ConnectFailure {
   const { user, database } = settings
   const how = /no encryption|SSL off/i.test(message) ? 'without TLS' : 'with TLS'

@@ -3,10 +3,16 @@ import { ConnectFailure } from './connect-failure.js'
 import { hangUp } from './limits.js'
 import { openTransport } from './transport.js'
 
-/** `absent`: nothing listens there. `busy`: something listens, but does not speak the protocol now. */
+/**
+ * `absent`: nothing is listening. `busy`: something is listening, but does not currently speak the
+ * protocol.
+ */
 export type EndpointPresence = 'there' | 'busy' | 'absent'
 
-/** Without a login. A TLS handshake is completed, because PostgreSQL logs an error when a client leaves before. */
+/**
+ * Checks whether an endpoint is up, without logging in. Completes the TLS handshake, because
+ * PostgreSQL logs an error if a client disconnects earlier.
+ */
 export async function knock(
   place: Pick<ConnectionSettings, 'host' | 'port' | 'hostAddress' | 'over' | 'sslNegotiation'>,
   timeoutMs: number,

@@ -1,20 +1,23 @@
 import type { Socket } from 'node:net'
 
-/** Until when a socket may take to answer, by the clock of `performance.now`. `over` ends the time earlier. */
+/** The deadline for a socket's response, on the `performance.now` clock. `over` can end the wait earlier. */
 export interface TimeToAnswer {
   readonly untilMs: number
   readonly over?: AbortSignal
 }
 
-/** A socket has not answered in time. */
+/** A socket did not respond in time. */
 export class NoAnswer extends Error {
   override readonly name = 'NoAnswer'
 }
 
-/** How long the other side may take to close a connection that was ended. */
+/** How long the peer may take to close its side of a connection. */
 const CLOSE_TIMEOUT_MS = 1000
 
-/** Every wait while a connection is made goes through here, because events may never come. Throws NoAnswer. */
+/**
+ * Waits for `answer` until the deadline, then throws NoAnswer. Every wait during connection setup
+ * uses this, because socket events may never arrive.
+ */
 export async function inTime<T>(
   socket: Socket,
   { untilMs, over }: TimeToAnswer,
@@ -38,7 +41,7 @@ export async function inTime<T>(
   }
 }
 
-/** Sends a last message, if any, and waits until the other side has closed, or cuts it: it may never close. */
+/** Sends an optional last message and waits for the peer to close. Destroys the socket after the timeout. */
 export async function hangUp(
   socket: Socket,
   last?: Uint8Array,
@@ -52,7 +55,7 @@ export async function hangUp(
       clearTimeout(timer)
       resolve()
     })
-    // Nobody reads what still comes, but the end is only noticed behind it.
+    // Discard remaining data: the stream only ends once it has been consumed.
     socket.resume()
     if (last) socket.end(last)
     else socket.end()

@@ -8,18 +8,18 @@ import { foreignEndpoint, loginCut, loginFailed } from './explain.js'
 import { inTime } from './limits.js'
 import type { Transport } from './transport.js'
 
-/** What a server gave at start-up for cancel requests. */
+/** The key for cancel requests, which the server sends at startup. */
 export interface CancelKey {
   readonly processId: number
   readonly secretKey: number
 }
 
-/** A connection on which the endpoint has said that it is ready. */
+/** A connection on which the endpoint has sent its first ReadyForQuery. */
 export interface Welcome {
   readonly socket: Socket
-  /** Holds what came after that. */
+  /** Holds any bytes that arrived after ReadyForQuery. */
   readonly reader: FrameReader
-  /** Undefined where the server gave none. */
+  /** Undefined if the server sent no BackendKeyData. */
   readonly key: CancelKey | undefined
   /** The settings that the server has reported. */
   readonly reported: ReadonlyMap<string, string>
@@ -28,7 +28,7 @@ export interface Welcome {
 /** The most bytes that an endpoint may send before it is ready. */
 const START_UP_BYTES_MAX = 1 << 20
 
-/** Logs in on a connection that is open and encrypted as it should be. Throws ConnectFailure. */
+/** Logs in on a connection that is already open and, if required, encrypted. Throws ConnectFailure. */
 export async function logIn(
   settings: ConnectionSettings,
   { socket, isTls, isKnown }: Transport,
@@ -43,12 +43,12 @@ export async function logIn(
     if (error instanceof ConnectFailure) throw error
     if (over?.aborted) throw loginCut(settings)
     if (isKnown || messages.hasOne) throw loginFailed(settings, error as NodeJS.ErrnoException)
-    // An endpoint that was not asked about TLS may be any program.
+    // Without an SSLRequest exchange, nothing has shown that this is a PostgreSQL server.
     throw foreignEndpoint(settings, messages.reader.pendingBytes().toString('latin1'), error)
   }
 }
 
-/** The messages of an endpoint until it is ready. */
+/** Reads an endpoint's messages up to the first ReadyForQuery. */
 class LoginMessages {
   readonly reader = new FrameReader()
   hasOne = false

@@ -3,10 +3,16 @@ import pLimit from 'p-limit'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
 
-/** Milliseconds before each attempt: a server needs a moment to notice that a client has left. */
+/**
+ * Delay before each attempt, in milliseconds. A server needs a moment to notice that a client has
+ * disconnected.
+ */
 const WAITS_MS = [0, 50, 100, 200, 400]
 
-/** Opens several connections at once, until the endpoint refuses one: some take no client while another logs in. */
+/**
+ * Opens connections concurrently until the endpoint rejects one, then one at a time. Some servers
+ * accept no client while another is logging in.
+ */
 export class Openings {
   private readonly oneAtATime = pLimit(1)
   private readonly underWay = new Set<Promise<unknown>>()
@@ -15,7 +21,7 @@ export class Openings {
   /** Whether the endpoint has accepted a connection before. */
   private isKnown = false
 
-  /** Throws ConnectFailure where the endpoint takes no more connections. */
+  /** Throws ConnectFailure if the endpoint accepts no more connections. */
   async open<T>(connect: () => Promise<T>): Promise<T> {
     if (this.isInTurn) return this.oneAtATime(() => this.patiently(connect))
     const isBesideEarlier = this.underWay.size > 0
@@ -56,7 +62,10 @@ export class Openings {
   }
 }
 
-/** While others are being opened, any failure may mean that the server is busy: a closed port, or its own error. */
+/**
+ * While other connections are being opened, any failure may mean that the server is busy, even a
+ * closed port or a custom error.
+ */
 function isRefusal(error: unknown, isAmongOthers: boolean): boolean {
   if (!(error instanceof ConnectFailure) || error.obstacle === 'banned') return false
   return error.obstacle === 'crowded' || isAmongOthers
@@ -64,7 +73,10 @@ function isRefusal(error: unknown, isAmongOthers: boolean): boolean {
 
 const openings = new WeakMap<ConnectionSettings, Openings>()
 
-/** One object for all users of the same settings, because cases that run at once have nodes of their own. */
+/**
+ * Returns the instance shared by all users of these settings, because concurrent cases each have
+ * their own node objects.
+ */
 export function openingsOf(settings: ConnectionSettings): Openings {
   const known = openings.get(settings) ?? new Openings()
   openings.set(settings, known)

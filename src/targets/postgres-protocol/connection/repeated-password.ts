@@ -3,7 +3,10 @@ import { withoutSecret } from '../../../model/secret.js'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import type { WireReply, WireStatement } from './script.js'
 
-/** The server may repeat the password in an error or a notice. Words that it has from the statement stay. */
+/**
+ * Redacts the password if the server echoes it in an error or notice. Text that comes from the
+ * statement itself is kept.
+ */
 export function withoutPassword(
   reply: WireReply,
   { text, parameters }: WireStatement,

@@ -12,16 +12,16 @@ export interface WireStatement {
   readonly parameters: readonly WireParameter[]
   readonly wire?: WireForm
   readonly prepared?: PreparedName
-  /** What is sent for the first COPY FROM STDIN of the text. */
+  /** The data for the first COPY FROM STDIN in `text`. */
   readonly copyData?: Uint8Array
 }
 
-/** A named statement of a session. */
+/** A session's named prepared statement. */
 export interface PreparedName {
   readonly name: string
-  /** Whether the server has parsed it before. */
+  /** Whether the server has already parsed it. */
   readonly isParsed: boolean
-  /** Those of its last answer, for a driver that does not ask for them again. */
+  /** The columns of its last result, for a driver that does not describe the statement again. */
   readonly columns?: readonly Column[]
 }
 
@@ -39,33 +39,39 @@ export interface Paging {
 }
 
 export type OwedAnswer =
-  /** `asRows`: the format of a COPY that goldeneye has put around a statement; its rows are those of the statement. */
+  /**
+   * `asRows`: the format of the COPY in which goldeneye wrapped the statement. The COPY's data is
+   * the statement's result.
+   */
   | { readonly kind: 'query'; readonly asRows: 'text' | 'binary' | undefined }
   | { readonly kind: 'parse' | 'sync' }
-  /** `columns`: what a driver knows of the answer that it does not have described. */
+  /** `columns`: the result columns that a driver has cached and does not request again. */
   | { readonly kind: 'bind'; readonly formats: string; readonly columns?: readonly Column[] }
-  /** `formats`: a digit for each column or for all of them; 1 is binary. */
+  /** `formats`: one digit per column, or one digit for all columns. 1 means binary. */
   | { readonly kind: 'describe' | 'describe-only'; readonly formats: string }
-  /** Before the parameters are bound, which are sent in binary with these types; 0 where they are text. */
+  /** A Describe before Bind. `oids`: the types of the parameters that are sent in binary, or 0 for text. */
   | { readonly kind: 'describe-first'; readonly oids: readonly number[] }
   | { readonly kind: 'execute'; readonly paging: Paging | undefined }
-  /** Sent when all answers before it have come: a driver waits for them, and a COPY for its data ignores a Sync. */
+  /**
+   * Messages deferred until all earlier responses have arrived, because a driver would wait here or
+   * a pending COPY would ignore a Sync.
+   */
   | { readonly kind: 'held'; readonly bytes: Buffer }
 
-/** The bytes that are sent at once for a statement, and the answers that the endpoint owes for them, in order. */
+/** The bytes to send together for a statement, and the responses that the endpoint must return, in order. */
 export interface MessageBatch {
   readonly bytes: Buffer
   readonly owed: readonly OwedAnswer[]
-  /** What the endpoint gets when it first asks for the data of a COPY. */
+  /** The data to send when the endpoint first requests COPY input. */
   readonly copyData?: Uint8Array
 }
 
 interface Part {
   readonly bytes: readonly Buffer[]
   readonly owed: readonly OwedAnswer[]
-  /** Nothing may be sent behind it before the endpoint has its data. */
+  /** Nothing may be sent after this part until the endpoint has received the COPY data. */
   readonly isCopyIn?: boolean
-  /** The client waits for its answers before it goes on. */
+  /** The client waits for the responses to this part before it continues. */
   readonly isAwaited?: boolean
 }
 
@@ -77,8 +83,8 @@ export function scriptOf(statement: WireStatement): MessageBatch {
 }
 
 /**
- * For a session without a transaction, where a Sync after the Bind would rightly end the portal. No driver sends that, but a case
- * may have lost its BEGIN.
+ * Replaces each Sync after the Bind with a Flush, because outside a transaction the Sync would
+ * close the portal. No driver sends that sequence, but a case may have lost its BEGIN.
  */
 export function keepingPortal(statement: WireStatement): WireStatement {
   const { wire } = statement
@@ -86,13 +92,13 @@ export function keepingPortal(statement: WireStatement): WireStatement {
   return messages === wire?.messages ? statement : { ...statement, wire: { ...wire, messages } }
 }
 
-/** Whether the client sends a Flush for this statement, and waits for answers before its Sync. */
+/** Whether the client sends a Flush for this statement and waits for responses before its Sync. */
 export function waitsAtFlush({ sql, delivery, wire }: Statement): boolean {
   if (delivery === 'simple' || delivery === 'copy') return false
   return wire?.fetchRows !== undefined || !!wire?.messages?.includes('H') || asksForCopyData(sql)
 }
 
-/** What stands behind a COPY FROM STDIN, or where a driver waits, is held back. */
+/** Defers everything after a COPY FROM STDIN, or after a point at which a driver waits. */
 function batchOf(parts: readonly Part[]): Pick<MessageBatch, 'bytes' | 'owed'> {
   const end = parts.findIndex(({ isCopyIn, isAwaited }) => isCopyIn || isAwaited) + 1
   const first = end === 0 ? parts : parts.slice(0, end)
@@ -122,7 +128,10 @@ function partsOf(statement: WireStatement): readonly Part[] {
   }
 }
 
-/** With another number of statements than one the whole text is put into COPY, for the endpoint to refuse. */
+/**
+ * Wraps a statement in COPY TO STDOUT. If the text is not exactly one statement, it is wrapped
+ * whole and the endpoint rejects it.
+ */
 function copy({ text, wire }: WireStatement): Part {
   const slices = splitStatements(text)
   const asRows = wire?.results ?? 'text'
@@ -142,7 +151,7 @@ function pipeline(statement: WireStatement): readonly Part[] {
   return wire?.sync === 'each' ? parts : [...parts, SYNC]
 }
 
-/** With pages the Sync is sent after the last one: outside of a transaction it would end the portal. */
+/** When paging, the Sync follows the last page, because outside a transaction it would close the portal. */
 function extended(statement: WireStatement, prepared: WireStatement['prepared']): readonly Part[] {
   const { wire } = statement
   if (wire?.fetchRows === undefined || wire.describeOnly || asksForCopyData(statement.text))
@@ -184,7 +193,7 @@ function lettersOf({ describeOnly, messages }: WireForm = {}, isParsed: boolean)
 }
 
 interface Told extends WireStatement, Manner {
-  /** Whether there is a portal to describe, and not only the statement. */
+  /** Whether Bind was sent, so that Describe refers to the portal instead of the statement. */
   readonly isBound: boolean
 }
 
@@ -232,7 +241,10 @@ function messageOf(letter: string, told: Told): Part {
   }
 }
 
-/** The library writes one format for all columns, at the end of the message. */
+/**
+ * Sets per-column result formats in a Bind message. The library can only write one format for all
+ * columns, at the end of the message.
+ */
 function withFormats(bind: Buffer, formats: string): Buffer {
   const codes = Buffer.alloc(2 + 2 * formats.length)
   codes.writeInt16BE(formats.length)

@@ -17,7 +17,10 @@ interface Askable {
 
 const LIMITS = { timeoutMs: 10_000, cancelGraceMs: 1000 }
 
-/** The query for each attribute, and its answer. A server that refuses the query counts as one that takes writes. */
+/**
+ * The query for each attribute and its expected result. A server that rejects the query is assumed
+ * to accept writes.
+ */
 const QUESTIONS = {
   'read-write': { sql: 'SHOW transaction_read_only', answer: 'off', isUsual: true },
   'read-only': { sql: 'SHOW transaction_read_only', answer: 'on', isUsual: false },
@@ -62,7 +65,7 @@ async function firstThat<T extends Askable>(
   const [only, ...more] = failures as [ConnectFailure, ...ConnectFailure[]]
   if (more.length === 0) throw only
   const said = failures.map(({ message }) => message).join(' ')
-  // An obstacle that may pass is kept, because a server that may still start is worth waiting for.
+  // Keep a transient obstacle, so that the caller waits for a server that may still be starting.
   const obstacle = failures.find((failure) => failure.obstacle)?.obstacle
   throw new ConnectFailure(said, only.hint, obstacle)
 }

@@ -5,14 +5,17 @@ import type { ConnectionOptions } from 'node:tls'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
 
-/** The name of the protocol in a TLS handshake that begins with the first byte. */
+/** The ALPN protocol name for direct TLS. */
 export const ALPN = 'postgresql'
 
-/** The TLS options for an endpoint. Throws ConnectFailure where a file cannot be used. */
+/**
+ * Builds the TLS options for an endpoint. Throws ConnectFailure if a certificate or key file cannot
+ * be used.
+ */
 export function tlsOptions(settings: ConnectionSettings): ConnectionOptions {
   const { host, sslSni = true, sslNegotiation, tlsMin, tlsMax } = settings
   return {
-    // The name in the certificate. It is also sent in the clear (SNI), unless it is an address.
+    // The name to check in the certificate. It is also sent unencrypted (SNI), unless it is an IP address.
     host,
     ...(sslSni && isIP(host) === 0 && { servername: host }),
     ...(sslNegotiation === 'direct' && { ALPNProtocols: [ALPN] }),
@@ -23,17 +26,17 @@ export function tlsOptions(settings: ConnectionSettings): ConnectionOptions {
   }
 }
 
-/** As in libpq, below verify-ca the certificate is checked only if there is an authority's to check it with. */
+/** As in libpq, modes weaker than verify-ca check the certificate only if a root certificate file exists. */
 function trust({ sslMode, sslRootCert, sslCrl }: ConnectionSettings): ConnectionOptions {
   const mustCheck = sslMode === 'verify-ca' || sslMode === 'verify-full'
   const canCheck = sslRootCert !== undefined && existsSync(sslRootCert)
   if (sslMode === 'no-verify' || !(mustCheck || canCheck)) return { rejectUnauthorized: false }
   return {
     rejectUnauthorized: true,
-    // Without a file, the authorities that Node.js brings are trusted.
+    // Without a root certificate file, Node.js's bundled CAs are trusted.
     ...(sslRootCert !== undefined && { ca: contents(sslRootCert, 'sslrootcert') }),
     ...(sslCrl !== undefined && existsSync(sslCrl) && { crl: contents(sslCrl, 'sslcrl') }),
-    // Only verify-full demands that the certificate was made for this host.
+    // Only verify-full checks the host name.
     ...(sslMode !== 'verify-full' && { checkServerIdentity: () => undefined }),
   }
 }
@@ -53,7 +56,10 @@ function ownCertificate({ sslCert, sslKey, sslPassword }: ConnectionSettings): C
   }
 }
 
-/** libpq's rule: a key that belongs to root may be readable by its group, any other only by its owner. */
+/**
+ * Enforces libpq's rule: a key owned by root may be group-readable, and any other key only
+ * owner-readable.
+ */
 function refuseOpenKey(path: string): void {
   if (platform() === 'win32' || !existsSync(path)) return
   const { mode, uid } = statSync(path)

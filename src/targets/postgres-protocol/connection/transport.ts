@@ -11,7 +11,7 @@ import { ALPN, tlsOptions } from './tls-options.js'
 /** Whether a connection is encrypted: never, always, or if the endpoint offers it. */
 export type Encryption = 'plain' | 'tls' | 'offered'
 
-/** For a connection that is made once, without another attempt after a login that fails. */
+/** The encryption for a single connection attempt that has no fallback if the login fails. */
 export function encryptionOf(settings: ConnectionSettings): Encryption {
   const { sslMode } = settings
   if (socketOf(settings) !== undefined || sslMode === 'disable') return 'plain'
@@ -26,7 +26,7 @@ export interface Transport {
   readonly isKnown: boolean
 }
 
-/** Asks for TLS on the connection that is used afterwards. Throws ConnectFailure, also after `timeoutMs`. */
+/** Opens a socket and negotiates TLS on it. Throws ConnectFailure on failure or after `timeoutMs`. */
 export async function openTransport(
   settings: ConnectionSettings,
   encryption: Encryption,
@@ -37,12 +37,12 @@ export async function openTransport(
   if (encryption === 'plain') return { socket, isTls: false, isKnown: false }
   const isDirect = settings.sslNegotiation === 'direct'
   const answer = isDirect ? 'S' : await answerAboutTls(socket, settings, untilMs)
-  // After its S a server waits for the client, so more than that is another protocol, such as SSH.
+  // A server sends only `S` and then waits. More bytes indicate a different protocol, such as SSH.
   if (answer === 'S')
     return { socket: await encrypted(socket, settings, untilMs), isTls: true, isKnown: true }
   if (answer === 'N' && encryption === 'offered') return { socket, isTls: false, isKnown: true }
   socket.destroy()
-  // An error: the endpoint takes no client now, or does not support the request.
+  // `E` is an error: the endpoint is not accepting clients, or does not support SSLRequest.
   if (answer === 'N' || answer.startsWith('E'))
     throw findBan(settings, readErrorText(answer)) ?? noTls(settings)
   throw foreignEndpoint(settings, answer)
@@ -61,7 +61,7 @@ function readErrorText(answer: string): string {
 async function reached(settings: ConnectionSettings, untilMs: number): Promise<Socket> {
   const path = socketOf(settings)
   const { host, port, hostAddress = host, over } = settings
-  // An abstract socket of Linux, written with @, is in no file system: for the system its name begins with a NUL.
+  // A leading @ denotes a Linux abstract socket, whose real name starts with NUL.
   const place =
     path === undefined ? { host: hostAddress, port } : { path: path.replace(/^@/, '\0') }
   const socket = connect({ ...place, noDelay: true })
@@ -72,11 +72,14 @@ async function reached(settings: ConnectionSettings, untilMs: number): Promise<S
     if (code === 'ECONNRESET' || code === 'EPIPE') throw foreignEndpoint(settings, '')
     throw unreachableEndpoint(settings, error instanceof NoAnswer ? 'ETIMEDOUT' : code)
   }
-  socket.on('error', () => undefined) // Whoever uses the socket notices its end.
+  socket.on('error', () => undefined) // The socket's user notices when it closes.
   return socket
 }
 
-/** The answer tells a PostgreSQL server from any other program, before a user name or password is sent. */
+/**
+ * Sends an SSLRequest. The response distinguishes a PostgreSQL server from other programs before
+ * any credentials are sent.
+ */
 async function answerAboutTls(
   socket: Socket,
   settings: ConnectionSettings,
@@ -119,8 +122,8 @@ async function encrypted(
   try {
     const secure = connectTls({ ...tlsOptions(settings), socket })
     await inTime(secure, { untilMs, over: settings.over }, once(secure, 'secureConnect'))
-    secure.on('error', () => undefined) // Whoever uses the socket notices its end.
-    // Otherwise a server of another protocol could receive the password.
+    secure.on('error', () => undefined) // The socket's user notices when it closes.
+    // Without this check, a server for a different protocol could receive the password.
     if (settings.sslNegotiation === 'direct' && secure.alpnProtocol !== ALPN)
       throw new Error('it does not say that it speaks the PostgreSQL protocol (ALPN)')
     return secure

@@ -13,14 +13,14 @@ import { Answers } from './answers.js'
 import { hangUp } from './limits.js'
 import type { MessageBatch, WireReply } from './script.js'
 
-/** An endpoint does not pause this long within a message; one that does has sent a wrong length. */
+/** If an endpoint pauses this long in the middle of a message, it is assumed to have sent a wrong length. */
 const PAUSE_IN_MESSAGE_MS = 5_000
-/** The most notices that are kept of one connection, and of one answer. */
+/** The maximum number of notices kept per connection and per reply. */
 const NOTICES_MAX = 20
-/** An answer with more bytes of notices than this is given up. */
+/** A response is abandoned once its notices exceed this many bytes. */
 const NOTICE_BYTES_MAX = 64 << 20
 
-/** Severities of messages for the people who run the server. */
+/** Severities of messages that are meant for the server's operators. */
 const NOT_FOR_CLIENTS = new Set(['DEBUG', 'LOG', 'INFO'])
 
 /** Messages that may come at any time: notices, parameter changes, notifications. */
@@ -30,7 +30,7 @@ const ERROR = 'E'.charCodeAt(0)
 /** Errors after which the endpoint closes the connection. */
 const ENDS_CONNECTION = new Set(['FATAL', 'PANIC'])
 
-/** A script that was sent, and the answers that have come so far. */
+/** A message batch that was sent, and the responses received so far. */
 interface Exchange {
   readonly answers: Answers
   readonly notices: Notice[]
@@ -38,19 +38,22 @@ interface Exchange {
   readonly settle: (reply: WireReply) => void
 }
 
-/** Sends one script at a time and reads the answers. It never throws because of what the endpoint sends. */
+/**
+ * Sends one message batch at a time and reads the responses. Nothing that the endpoint sends makes
+ * it throw.
+ */
 export class WireConnection {
   /** Why the connection ended; undefined while it is open. */
   death: string | undefined
   /** The last warnings and notices, oldest first. */
   readonly notices: string[] = []
   private exchange: Exchange | undefined
-  /** A protocol violation that came while no script was running. The next script gets it as its answer. */
+  /** A protocol violation that arrived while the connection was idle. It becomes the next batch's reply. */
   private stray: WireViolation | undefined
   private bytesReceived = 0
   private pause: NodeJS.Timeout | undefined
 
-  /** `reader` may hold bytes that came after the start-up. */
+  /** `reader` may already hold bytes that arrived after startup. */
   constructor(
     private readonly socket: Socket,
     private readonly reader: FrameReader,
@@ -62,7 +65,7 @@ export class WireConnection {
     this.readAll()
   }
 
-  /** The number of bytes that have come, to see whether an endpoint is still sending. */
+  /** The number of bytes received, used to detect whether an endpoint is still sending. */
   get received(): number {
     return this.bytesReceived
   }
@@ -71,12 +74,15 @@ export class WireConnection {
     return this.death === undefined && this.exchange === undefined
   }
 
-  /** Grows while the answer to the running script comes. Notices do not count. */
+  /** Increases as the response to the current batch arrives. Notices do not count. */
   get progress(): number {
     return this.exchange?.answers.progress ?? 0
   }
 
-  /** Sends a script, one at a time. There is always a reply: an answer that did not come is an `unknown` outcome. */
+  /**
+   * Sends a batch; call it once at a time. Always resolves: a missing response becomes an `unknown`
+   * outcome.
+   */
   ask({ bytes, owed, copyData }: MessageBatch): Promise<WireReply> {
     const stray = this.stray
     this.stray = undefined
@@ -89,18 +95,21 @@ export class WireConnection {
     })
   }
 
-  /** Ends the running script without an answer, and the connection with it. */
+  /** Ends the current batch with an `unknown` outcome and closes the connection. */
   abandon(unknown: Omit<Unknown, 'kind'>): void {
     this.cut({ kind: 'unknown', ...unknown }, unknown.detail)
   }
 
-  /** Like `abandon`, but inside of a message the silence is a protocol violation. */
+  /**
+   * Like `abandon`, but reports a protocol violation if the endpoint went silent in the middle of a
+   * message.
+   */
   abandonSilent(unknown: Pick<Unknown, 'reason' | 'detail'>): void {
     if (this.reader.pending === 0) this.abandon(unknown)
     else this.violated(this.truncated('and nothing more'))
   }
 
-  /** Ends the connection as the protocol prescribes, and cuts it when that takes too long. */
+  /** Sends Terminate, and destroys the socket if the endpoint takes too long to close it. */
   async close(): Promise<void> {
     await hangUp(this.socket, serialize.end())
     this.die('the session was closed')
@@ -114,7 +123,7 @@ export class WireConnection {
     this.watchPause()
   }
 
-  /** An endpoint that pauses too long inside of a message has broken it off. */
+  /** Reports a truncated message if the endpoint pauses for too long in the middle of one. */
   private watchPause(): void {
     clearTimeout(this.pause)
     if (this.death !== undefined || this.reader.pending === 0) return
@@ -124,7 +133,7 @@ export class WireConnection {
     )
   }
 
-  /** A reply is given only when all that came with it was read, because the endpoint may have sent too much. */
+  /** Reads all buffered messages before resolving the reply, to detect extra messages from the endpoint. */
   private readAll(): void {
     try {
       for (let frame = this.reader.next(); frame; frame = this.reader.next()) {
@@ -149,7 +158,7 @@ export class WireConnection {
     const answers = this.exchange?.answers
     if (!answers || answers.isFinished)
       throw new WireViolation(
-        // Known differences and the ids of findings contain this text.
+        // Known differences and finding ids contain this text.
         `a message of type ${shown(frame.type)} that nobody asked for`,
         bytesOf(frame),
       )
@@ -173,7 +182,7 @@ export class WireConnection {
     if (!NOT_FOR_CLIENTS.has(message.report.severity)) ofAnswer.push(message.report)
   }
 
-  /** Limits the notices: an endpoint that sends them without end is never silent. */
+  /** Limits the total size of notices. An endpoint that sends them endlessly would never appear silent. */
   private holdBytes({ start, end }: BufferedMessage): void {
     const { exchange } = this
     if (!exchange) return
@@ -206,7 +215,7 @@ export class WireConnection {
     this.cut(violation.asOutcome(), `the endpoint broke the protocol: ${violation.what}`)
   }
 
-  /** Later reasons do not replace the first. */
+  /** Marks the connection as lost. The first reason is kept. */
   private die(reason: string): void {
     this.cut({ kind: 'unknown', reason: 'connection-lost', detail: this.death ?? reason }, reason)
   }

@@ -15,12 +15,12 @@ export interface ConnectionSettings extends HostPort, TlsSettings, Partial<Endpo
   /** Command line options for the server's process: `-c geqo=off`. */
   readonly options?: string
   readonly applicationName?: string
-  /** What a driver says of itself at start-up, in place of the application's name. */
+  /** The startup parameters of an imitated driver. They replace `applicationName`. */
   readonly startup?: Readonly<Record<string, string>>
   readonly connectTimeoutMs?: number
   /** The authentication methods that are allowed: `scram-sha-256`, or `!password,!md5` for all others. */
   readonly requireAuth?: string
-  /** The role that the server must have; undefined where any will do. */
+  /** The role that the server must have, or undefined for any role. */
   readonly sessionAttributes?: SessionAttributes
   /** The servers to try next when this one does not have that role. */
   readonly others?: readonly ConnectionSettings[]
@@ -38,20 +38,23 @@ const SESSION_ATTRIBUTES = [
 /** libpq's `target_session_attrs`. */
 export type SessionAttributes = (typeof SESSION_ATTRIBUTES)[number]
 
-/** What the caller gives in addition to the URL. */
+/** Sources of settings other than the URL. */
 export interface ConnectionDefaults {
   readonly environment: Readonly<Record<string, string | undefined>>
-  /** The text of a pgpass file; undefined where it is to be read from its usual place. */
+  /** The contents of a pgpass file. If undefined, the file is read from its usual location. */
   readonly pgpass?: string
-  /** Holds `.pgpass`, `.pg_service.conf` and `.postgresql/`. Undefined: no files and no sockets are looked for. */
+  /**
+   * The folder with `.pgpass`, `.pg_service.conf` and `.postgresql/`. If undefined, no files or
+   * sockets are searched for.
+   */
   readonly home?: string
-  /** The user where none is named. */
+  /** The default user name. */
   readonly systemUser?: string
-  /** Called with a sentence about a file that exists and is not used. */
+  /** Called with a warning about a file that exists but is ignored. */
   readonly onWarning?: (sentence: string) => void
 }
 
-/** Host and port, or the path of a Unix socket, for people; never a password. */
+/** Formats host and port, or the Unix socket path, for display. Never includes a password. */
 export function addressOf({
   others = [],
   ...first
@@ -66,14 +69,18 @@ function placeOf(place: HostPort): string {
   )
 }
 
-/** Where the host is a folder, else undefined. One that begins with `@` is an abstract socket of Linux. */
+/**
+ * The Unix socket path if the host is a folder, otherwise undefined. A leading `@` denotes a Linux
+ * abstract socket.
+ */
 export function socketOf({ host, port }: HostPort): string | undefined {
   return /^[/@]/.test(host) ? `${host}/.s.PGSQL.${port}` : undefined
 }
 
 /**
- * For `postgres://user:pw@h1:5432,h2:5433/db?sslmode=require`. The rest comes from a service, then from PG*
- * variables, then pgpass. With `target_session_attrs` all hosts are one endpoint. A UsageError never repeats the URL.
+ * Parses a URL such as `postgres://user:pw@h1:5432,h2:5433/db?sslmode=require`. Missing values come
+ * from a service file, then PG* variables, then pgpass. With `target_session_attrs`, all hosts form
+ * one endpoint. A UsageError never includes the URL.
  */
 export function parsePgUrl(url: string, defaults: ConnectionDefaults): ConnectionSettings[] {
   const given = allGiven(fromUrl(url), defaults)
@@ -93,10 +100,13 @@ export function parsePgUrl(url: string, defaults: ConnectionDefaults): Connectio
   return [{ ...first, ...(others.length > 0 && { others }) }]
 }
 
-/** Debian's folder for the services of all users, used unless PGSYSCONFDIR is set. Other systems have other folders. */
+/**
+ * Debian's folder for the system-wide service file, used unless PGSYSCONFDIR is set. Other systems
+ * use different folders.
+ */
 const SYSTEM_FOLDER = '/etc/postgresql-common'
 
-/** The URL wins over the service, and the service over the environment. */
+/** Merges all sources. The URL overrides the service, and the service overrides the environment. */
 function allGiven(
   said: ConnectionParameters,
   { environment, home }: ConnectionDefaults,
@@ -142,7 +152,7 @@ function sessionOf(
   }
 }
 
-/** For libpq 0 means no limit; goldeneye then keeps its own limit. */
+/** In libpq, 0 means no timeout. goldeneye then uses its default timeout. */
 function timeoutOf(seconds: string | undefined): number | undefined {
   if (!seconds) return undefined
   if (!/^\s*-?\d+\s*$/.test(seconds))

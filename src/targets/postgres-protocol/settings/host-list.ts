@@ -7,9 +7,9 @@ export interface HostPort {
   /** A name, an address, or the folder of a Unix socket. */
   readonly host: string
   readonly port: number
-  /** The IP address to connect to, where the name is not to be looked up. */
+  /** The IP address to connect to, instead of resolving the name. */
   readonly hostAddress?: string
-  /** What people read in place of host and port, where these are of a proxy that goldeneye has put before the server. */
+  /** The real server's address, displayed instead of host and port if those belong to goldeneye's proxy. */
   readonly standsFor?: string
 }
 
@@ -20,7 +20,7 @@ const PORT_MAX = 65_535
 /** PostgreSQL's default folders for Unix sockets. */
 export const SOCKET_FOLDERS = ['/var/run/postgresql', '/run/postgresql', '/tmp']
 
-/** Takes lists of the same length, or one port for all. Without a host it is the server on this machine. */
+/** Pairs hosts with ports: lists of equal length, or one port for all hosts. Defaults to the local server. */
 export function hostList(
   given: ConnectionParameters,
   { looksForSocket }: { readonly looksForSocket: boolean },

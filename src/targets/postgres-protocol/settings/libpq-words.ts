@@ -1,6 +1,9 @@
 import { type ConnectionSettings, socketOf } from './connection-settings.js'
 
-/** How libpq reaches the same endpoints, without the password and what libpq finds by itself in the same files. */
+/**
+ * The libpq parameters for reaching the same endpoints. Omits the password, and files that libpq
+ * finds by default.
+ */
 export function libpqWords(
   endpoints: readonly ConnectionSettings[],
 ): Readonly<Record<string, string | undefined>> {
@@ -18,7 +21,7 @@ export function libpqWords(
     sslmode: first.sslMode === 'no-verify' ? 'require' : first.sslMode,
     ...(isEncrypted && tlsWords(first)),
     options: first.options,
-    // Of several servers, libpq is to use the one that takes writes.
+    // With several servers, libpq should use the one that accepts writes.
     target_session_attrs: first.sessionAttributes ?? (all.length > 1 ? 'read-write' : undefined),
   }
 }
@@ -35,7 +38,7 @@ function tlsWords(settings: ConnectionSettings): Readonly<Record<string, string 
   }
 }
 
-/** The path, unless it is one where libpq looks by itself. */
+/** Returns the path, unless it is a default location that libpq searches anyway. */
 function unusual(path: string | undefined): string | undefined {
   return path !== undefined && /[\\/]\.postgresql[\\/][\w.]+$/.test(path) ? undefined : path
 }

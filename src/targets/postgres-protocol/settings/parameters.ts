@@ -5,7 +5,10 @@ import { nearest } from '../../../model/nearest.js'
 interface ParameterSupport {
   /** The environment variable that sets it, too. */
   readonly variable?: string
-  /** The only values that goldeneye supports; undefined where it supports all, or where the value changes nothing. */
+  /**
+   * The only values that goldeneye supports. Undefined if it supports all values, or if the value
+   * has no effect.
+   */
   readonly only?: readonly string[]
 }
 
@@ -40,7 +43,7 @@ const KNOWN = {
   sslsni: { variable: 'PGSSLSNI' },
   ssl_min_protocol_version: { variable: 'PGSSLMINPROTOCOLVERSION' },
   ssl_max_protocol_version: { variable: 'PGSSLMAXPROTOCOLVERSION' },
-  // These change nothing: texts are always UTF-8, statements have time limits of their own, all hosts are used.
+  // These have no effect: text is always UTF-8, statements have their own timeouts, and all hosts are used.
   client_encoding: { variable: 'PGCLIENTENCODING' },
   keepalives: {},
   keepalives_idle: {},
@@ -52,7 +55,7 @@ const KNOWN = {
   krbsrvname: { variable: 'PGKRBSRVNAME' },
   gsslib: { variable: 'PGGSSLIB' },
   max_protocol_version: { variable: 'PGMAXPROTOCOLVERSION' },
-  // goldeneye does not support these. Ignoring them would make another connection than the one asked for.
+  // These are unsupported. Ignoring them would open a different kind of connection than the user asked for.
   gssencmode: { variable: 'PGGSSENCMODE', only: ['disable', 'prefer'] },
   gssdelegation: { variable: 'PGGSSDELEGATION', only: NO },
   min_protocol_version: { variable: 'PGMINPROTOCOLVERSION', only: ['3.0'] },
@@ -80,10 +83,10 @@ export function isParameter(name: string): name is ConnectionParameter {
   return Object.hasOwn(KNOWN, name)
 }
 
-/** The parameter of that name. Throws UsageError for a name that libpq does not know either. */
+/** Validates a parameter name. Throws UsageError if libpq does not know it either. */
 export function parameterNamed(name: string, source: Source): ConnectionParameter {
   if (isParameter(name)) return name
-  // What is not a word may be a piece of a password, so it is not shown.
+  // A name that is not a plain word may be part of a password, so it is not shown.
   const shown = /^\w{1,40}$/.test(name) ? `"${name}"` : 'what it has there'
   const close = nearest(name.toLowerCase(), Object.keys(KNOWN))
   throw new UsageError(
@@ -94,7 +97,7 @@ export function parameterNamed(name: string, source: Source): ConnectionParamete
   )
 }
 
-/** The parameters that environment variables set. An empty variable counts as none. */
+/** The parameters set by environment variables. An empty variable counts as unset. */
 export function fromEnvironment(
   environment: Readonly<Record<string, string | undefined>>,
 ): ConnectionParameters {
@@ -102,7 +105,7 @@ export function fromEnvironment(
     const value = variable === undefined ? undefined : environment[variable]
     return value ? [[name as ConnectionParameter, value] as const] : []
   })
-  // An old way to ask for TLS, which libpq still follows.
+  // A legacy way to require TLS, which libpq still honors.
   const isOld = environment.PGREQUIRESSL?.startsWith('1')
   return new Map([...(isOld ? ([['sslmode', 'require']] as const) : []), ...given])
 }

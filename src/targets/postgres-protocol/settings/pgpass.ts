@@ -4,7 +4,7 @@ import { readTextFile } from '../../../files/read-text.js'
 import { UsageError } from '../../../model/errors.js'
 import { SOCKET_FOLDERS } from './host-list.js'
 
-/** What a password is looked up by in a pgpass file. */
+/** The lookup key for a password in a pgpass file. */
 export interface PgpassKey {
   readonly host: string
   readonly port: number
@@ -12,10 +12,10 @@ export interface PgpassKey {
   readonly user: string
 }
 
-/** Permission bits that give others than the owner access to a file. */
+/** The group and world permission bits. */
 const OTHERS = 0o077
 
-/** The text of a pgpass file. As in libpq, it is ignored where others than its owner have access to it. */
+/** Reads a pgpass file. As in libpq, the file is ignored if anyone but its owner has access. */
 export function readPgpass(
   path: string,
   onWarning: (sentence: string) => void = () => undefined,
@@ -32,7 +32,10 @@ export function readPgpass(
   }
 }
 
-/** Of the first line that matches: `host:port:database:user:password`. `*` matches all, `\:` is a colon. */
+/**
+ * Returns the password of the first matching `host:port:database:user:password` line. `*` matches
+ * anything, and `\:` is a literal colon.
+ */
 export function passwordFrom(pgpass: string, key: PgpassKey): string | undefined {
   const { host, port, database, user } = key
   // libpq looks up the default Unix socket as localhost.
@@ -49,7 +52,7 @@ export function passwordFrom(pgpass: string, key: PgpassKey): string | undefined
   return undefined
 }
 
-/** Splits at colons that have no backslash before them. */
+/** Splits at unescaped colons. */
 function fieldsOf(line: string): readonly string[] {
   const fields: string[] = []
   for (const [, field = '', separator] of line.matchAll(/((?:\\.|[^:\\])*)(:|$)/g)) {

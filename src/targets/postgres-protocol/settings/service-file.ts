@@ -6,7 +6,10 @@ import {
   parameterNamed,
 } from './parameters.js'
 
-/** From the first file with the service: `[name]`, then `parameter=value` lines. Throws UsageError without one. */
+/**
+ * Reads a service (`[name]` followed by `parameter=value` lines) from the first file that defines
+ * it. Throws UsageError if none does.
+ */
 export function fromService(name: string, files: readonly string[]): ConnectionParameters {
   for (const file of files) {
     const text = read(file)
@@ -47,7 +50,7 @@ function sectionOf(text: string, service: string, file: string): ConnectionParam
     const [, name, value = ''] = /^([^=]+)=(.*)$/.exec(line) ?? []
     if (name === undefined || name === 'service')
       throw new UsageError(`${source} is no parameter=value.`, `Correct the service "${service}".`)
-    // libpq uses the first value of a parameter that is there twice.
+    // If a parameter appears twice, libpq uses the first value.
     const parameter = parameterNamed(name, source)
     if (!found.has(parameter)) found.set(parameter, value)
   }

@@ -13,34 +13,37 @@ const SSL_MODES = [
   'verify-full',
 ] as const
 
-/** libpq's modes, and `no-verify`: `require` without any check, even where there is an authority's certificate. */
+/**
+ * libpq's modes plus `no-verify`, which is `require` without any certificate check, even if a root
+ * certificate exists.
+ */
 export type SslMode = (typeof SSL_MODES)[number]
 
 const TLS_VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const
 const CHANNEL_BINDINGS = ['disable', 'prefer', 'require'] as const
 const NEGOTIATIONS = ['postgres', 'direct'] as const
 
-/** How a connection is encrypted. Certificates and keys are paths of files. */
+/** How a connection is encrypted. Certificates and keys are file paths. */
 export interface TlsSettings {
   readonly sslMode: SslMode
-  /** Certificates of authorities. */
+  /** CA certificates. */
   readonly sslRootCert?: string
-  /** The client's own certificate, and the key to it. */
+  /** The client certificate and its key. */
   readonly sslCert?: string
   readonly sslKey?: string
   readonly sslPassword?: string
   /** Revoked certificates. */
   readonly sslCrl?: string
-  /** `direct`: TLS begins with the first byte, without a request for it. */
+  /** `direct`: the TLS handshake starts immediately, without an SSLRequest. */
   readonly sslNegotiation?: (typeof NEGOTIATIONS)[number]
-  /** False where the name of the host must not be sent in the clear (SNI). */
+  /** False if the host name must not be sent unencrypted (SNI). */
   readonly sslSni?: boolean
   readonly tlsMin?: (typeof TLS_VERSIONS)[number]
   readonly tlsMax?: (typeof TLS_VERSIONS)[number]
   readonly channelBinding?: (typeof CHANNEL_BINDINGS)[number]
 }
 
-/** What matters besides the parameters. */
+/** Inputs other than the connection parameters. */
 interface Around {
   readonly environment: Readonly<Record<string, string | undefined>>
   readonly home?: string
@@ -77,7 +80,10 @@ export function tlsSettings(given: ConnectionParameters, around: Around): TlsSet
   }
 }
 
-/** An empty value is refused where libpq refuses it. Throws UsageError. */
+/**
+ * Reads a parameter that must be one of `known`, or throws UsageError. As in libpq, an empty value
+ * counts as unset, except for sslmode.
+ */
 export function oneOf<T extends string>(
   given: ConnectionParameters,
   name: ConnectionParameter,
@@ -91,7 +97,7 @@ export function oneOf<T extends string>(
 
 type Files = Pick<TlsSettings, 'sslRootCert' | 'sslCert' | 'sslKey' | 'sslCrl'>
 
-/** The files that are named, else those in the places where libpq looks for them. */
+/** Resolves certificate and key files: the given ones, or else libpq's default locations. */
 function filesOf(
   given: ConnectionParameters,
   around: Around & { readonly isAnonymous: boolean; readonly isSystem: boolean },

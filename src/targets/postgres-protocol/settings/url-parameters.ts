@@ -8,7 +8,10 @@ import {
 
 const EXAMPLE = 'postgres://user@host:5432/database'
 
-/** In `postgres://user:password@h1:1,h2:2/db?name=value` a value after `?` wins. A UsageError shows no password. */
+/**
+ * Parses `postgres://user:password@h1:1,h2:2/db?name=value`. Query parameters override the other
+ * parts. A UsageError never shows a password.
+ */
 export function fromUrl(url: string): ConnectionParameters {
   const [, rest] = /^postgres(?:ql)?:\/\/(.*)$/is.exec(url) ?? []
   if (rest === undefined) return refuse('That is no PostgreSQL URL.')
@@ -25,7 +28,10 @@ export function fromUrl(url: string): ConnectionParameters {
   return new Map([...before.filter(([, value]) => value !== ''), ...queryOf(query)])
 }
 
-/** A host has no `@`, so the last one ends user and password, unless it is in a value: `h?user=me@corp.example`. */
+/**
+ * Splits off user and password at the last `@`, ignoring any `@` in a query value such as
+ * `h?user=me@corp.example`.
+ */
 function split(rest: string): { readonly userInfo: string; readonly place: string } {
   const first = [...rest.matchAll(/\?(\w+)=/g)].find(([, name = '']) => isParameter(name))
   const [, userInfo] = /^([^/]*)@/.exec(rest.slice(0, first?.index)) ?? []
@@ -33,7 +39,7 @@ function split(rest: string): { readonly userInfo: string; readonly place: strin
   return { userInfo, place: rest.slice(userInfo.length + 1) }
 }
 
-/** Hosts and ports as two lists. With several hosts a port that is left out is 5432, whatever PGPORT says. */
+/** Returns hosts and ports as two lists. With several hosts, an omitted port is 5432 regardless of PGPORT. */
 function hostsAndPorts(text: string): readonly (readonly [ConnectionParameter, string])[] {
   const read = text.split(',').map((one) => {
     const parts = /^(?:\[([0-9a-fA-F:.%]+)\]|([^:[\]]*))(?::([^:]*))?$/.exec(one)
@@ -56,7 +62,7 @@ function queryOf(query: string): readonly (readonly [ConnectionParameter, string
     if (encoded === undefined)
       return refuse('The URL has a parameter without a value.', 'Write it like ?sslmode=require.')
     const name = decode(encoded)
-    // The drivers for Java write it in this way.
+    // JDBC's spelling.
     if (name === 'ssl' && value === 'true') return [['sslmode', 'require'] as const]
     const mayBePassword = before.endsWith('password') || query.includes('@')
     if (mayBePassword && !isParameter(name))
