@@ -8,7 +8,7 @@ import {
   type WorkloadContext,
 } from '../src/building-blocks.js'
 
-/** The state of a plan while it is written. Most workloads have to remember more than this. */
+/** The state of a plan under construction. Most workloads extend it. */
 export interface PlanState {
   readonly script: Script
   readonly context: WorkloadContext

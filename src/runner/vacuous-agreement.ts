@@ -12,8 +12,9 @@ export interface VacuousAgreement {
 }
 
 /**
- * Finds the first step that was not answered, or that the reference did not answer as the case expects. For example, a
- * case whose tables cannot be created would agree forever and test nothing.
+ * Finds the first step that got no response, or whose reference result contradicts the case's
+ * `expect`. Without this check, a case whose tables cannot be created would always pass and test
+ * nothing.
  */
 export function vacuousAgreement(
   { evidence }: Trial,
@@ -34,8 +35,9 @@ export function vacuousAgreement(
 }
 
 /**
- * The first statement that a person expects to succeed and that both sides refuse: a mistake of the case or workload,
- * which then tests less than it says. Undefined for concurrent clients, whose statements may conflict.
+ * Finds the first statement that is expected to succeed but fails on both sides. This is a mistake
+ * in the case or workload, which then tests less than it claims. Undefined for concurrent clients,
+ * whose statements may conflict.
  */
 export function brokenExpectation({ evidence }: Trial): VacuousAgreement | undefined {
   const { plan, reference, subject, concurrent } = evidence
@@ -45,7 +47,7 @@ export function brokenExpectation({ evidence }: Trial): VacuousAgreement | undef
     const [ours, theirs] = [reference, subject].map(({ records }) =>
       records[stepIndex]?.outcomes.at(-1),
     )
-    // Everything fails in a failed transaction, so the statement before it counts.
+    // Everything fails in an aborted transaction, so only the statement that aborted it counts.
     const isRefused = ours?.kind === 'error' && ours.errorClass !== 'transaction'
     if (!isRefused || theirs?.kind !== 'error') continue
     return {
@@ -72,8 +74,8 @@ function unexpected(
   if (expect === undefined) return undefined
   const last = record?.outcomes.at(-1)
   if (isAsExpected(expect, last)) return undefined
-  // The reference imitates how this subject treats errors, so it may be in a failed transaction where standalone DuckDB
-  // is not.
+  // The reference emulates this subject's error handling, so its transaction may be aborted where
+  // standalone DuckDB's would not be.
   const isFailedBefore = last?.kind === 'error' && last.errorClass === 'transaction'
   if (isFailedBefore && statusAfterError === 'postgres') return undefined
   const wanted = expect === 'ok' ? 'no error' : `an error of class ${expect}`

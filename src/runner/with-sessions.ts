@@ -1,7 +1,7 @@
 import type { Session, Target } from '../model/target.js'
 import { wrap } from '../model/wrap.js'
 
-/** Returns a target whose sessions have the members that `change` returns in place of their own. */
+/** Wraps a target so that each session it opens has the overrides that `change` returns. */
 export function withSessions(
   target: Target,
   change: (session: Session) => Partial<Session>,

@@ -30,7 +30,7 @@ import {
 import { exerciseStorage } from './storage.js'
 import { type AttachPlanState, isStranded, newWorld, say, stateOf, surely } from './world.js'
 
-/** Steps kept free for ending the transactions and for the last reads. */
+/** Steps reserved for ending transactions and for the final reads. */
 const CLOSING_STEPS = 20
 
 export const attachStorm = defineWorkload({

@@ -22,7 +22,10 @@ const MEMORY_ALIASES = ['m0', 'm1', 'm2', 'm3']
 const FILE_ALIASES = ['f0', 'f1', 'f2']
 const FILES = ['first', 'second']
 
-/** No alias is used again while an open transaction uses its former database: DuckDB 1.5.6 has an INTERNAL error then. */
+/**
+ * Never reuses an alias while an open transaction uses its previous database, because DuckDB 1.5.6
+ * then raises an INTERNAL error.
+ */
 export function attachMemory(world: AttachPlanState, dice: Dice): void {
   const session = someSession(world, dice)
   if (!session) return
@@ -44,7 +47,10 @@ interface Collision {
   readonly dice: Dice
 }
 
-/** It fails, does nothing with IF NOT EXISTS, and keeps the database with OR REPLACE: the path is the same. */
+/**
+ * Attaches an alias that is in use. Plain ATTACH fails, IF NOT EXISTS does nothing, and OR REPLACE
+ * keeps the database because the path is the same.
+ */
 function collide(world: AttachPlanState, session: string, { alias, dice }: Collision): void {
   const how = dice.pick(['', '', 'IF NOT EXISTS ', 'OR REPLACE '] as const)
   const sql = `ATTACH ${how}':memory:' AS \${db:${alias}}`
@@ -83,7 +89,7 @@ export function attachFile(world: AttachPlanState, dice: Dice): void {
   }
 }
 
-/** If a file is attached read-only, it is the same one again half of the time. */
+/** Picks a file and a mode. If a file is already attached read-only, picks it again half of the time. */
 function fileAndMode(
   world: AttachPlanState,
   dice: Dice,
@@ -94,7 +100,10 @@ function fileAndMode(
   return { file, readOnly: dice.chance(1, world.files.has(file) ? 2 : 8) }
 }
 
-/** Why the ATTACH fails. After DETACH, a file stays in use while an open transaction uses it. */
+/**
+ * Returns why the ATTACH will fail, if it will. A detached file stays in use while an open
+ * transaction uses it.
+ */
 function obstacleTo(
   world: AttachPlanState,
   { file, readOnly }: FileAttachment,
@@ -187,7 +196,10 @@ export function attachInTransaction(world: AttachPlanState, dice: Dice): void {
   listDatabases(world, dice)
 }
 
-/** The file's tables are then out of reach, and the file can be attached again. */
+/**
+ * Replaces an attached file with an in-memory database. The file's tables become unreachable, and
+ * the file can be attached again.
+ */
 export function replaceFile(world: AttachPlanState, dice: Dice): void {
   const session = someSession(world, dice)
   const files = [...world.attached.values()].filter(({ file }) => file !== undefined)

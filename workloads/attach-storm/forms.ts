@@ -2,7 +2,7 @@ import { type Dice, type ErrorClass, reach, statement } from '../../src/building
 import { lookEverywhere } from './looking.js'
 import { type AttachPlanState, say, someSession, surely } from './world.js'
 
-/** A story about databases that nothing else in the plan uses, and that are detached at its end. */
+/** A self-contained scenario. It uses its own databases and detaches them at the end. */
 type Form = (world: AttachPlanState, session: string, dice: Dice) => void
 
 export function tellForm(world: AttachPlanState, dice: Dice): void {
@@ -35,7 +35,7 @@ function withOptions(world: AttachPlanState, session: string, dice: Dice): void 
   say(world, session, surely('DETACH ${db:options}'))
 }
 
-/** What stands in such a name has to be quoted, and upper and lower case are the same. */
+/** Names that need quoting. They are still case-insensitive. */
 const UNUSUAL = ['"${db:odd} ö"', '"${db:odd}.main"', '"${db:odd}""q"""', '"${db:odd}_SELECT"']
 
 function withUnusualName(world: AttachPlanState, session: string, dice: Dice): void {
@@ -75,7 +75,7 @@ function copied(world: AttachPlanState, session: string, dice: Dice): void {
   for (const name of ['source', 'copy']) say(world, session, surely(`DETACH \${db:${name}}`))
 }
 
-/** What a transaction cannot do that has read from `${db:read}` and written to `${db:written}`. */
+/** Statements that fail in a transaction that has read from `${db:read}` and written to `${db:written}`. */
 const TOO_MUCH = [
   ['write-two-databases', 'INSERT INTO ${db:read}.t VALUES (2)'],
   ['write-two-databases', 'CREATE TABLE ${db:read}.other (i INTEGER)'],

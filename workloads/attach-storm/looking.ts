@@ -19,7 +19,7 @@ export function listDatabases(world: AttachPlanState, dice: Dice): void {
   }
 }
 
-/** What one of the catalogs says about the databases of the case, and how their names are read there. */
+/** The catalog views that list databases: a label, the column with the database name, and the source. */
 const CATALOGS = [
   ['duckdb_databases', 'database_name', 'duckdb_databases()'],
   ['schemata', 'catalog_name', "information_schema.schemata WHERE schema_name = 'main'"],
@@ -33,7 +33,10 @@ const EVERYWHERE = CATALOGS.map(([label, name, source]) => {
   return `SELECT '${label}' AS catalog, substr(${name}, length('\${schema}_') + 1) AS name FROM ${where}`
 }).join(' UNION ALL ')
 
-/** Only idle sessions are asked: the catalogs read every database, and an open transaction would then hold all of them. */
+/**
+ * Lists the case's databases through every catalog view. Only idle sessions do this, because the
+ * views read every database, and an open transaction would then hold them all.
+ */
 export function lookEverywhere(world: AttachPlanState): void {
   reach(world, 'every-catalog')
   for (const { name } of world.script.sessions) {

@@ -67,7 +67,10 @@ export function useDatabase(world: AttachPlanState, dice: Dice): void {
   if (dice.chance(2, 3)) checkDefaultOfAnother(world, session)
 }
 
-/** Sets a session's default back to the schema of the case. If its default database was detached, a query fails first. */
+/**
+ * Resets a session's default to the case's schema. If its default database was detached, first
+ * sends a query that must fail.
+ */
 export function goHome(world: AttachPlanState, dice: Dice): void {
   const away = world.script.sessions
     .map(({ name }) => name)
@@ -97,7 +100,10 @@ function reconnect(world: AttachPlanState, session: string): void {
   stateOf(world, session).home = undefined
 }
 
-/** Reconnects an idle session. One with a transaction never reconnects here, because nobody knows when the server notices. */
+/**
+ * Reconnects an idle session. Sessions in a transaction are excluded, because the time at which the
+ * server notices the disconnect is nondeterministic.
+ */
 export function reconnectSomewhere(world: AttachPlanState, dice: Dice): void {
   const session = someSession(world, dice)
   if (session) reconnect(world, session)

@@ -8,7 +8,7 @@ import {
 import { allIdle } from '../plan-state.js'
 import { type AttachPlanState, say } from './world.js'
 
-/** Keeps the steps within those that a plan has to spare. */
+/** Limits the reads, so that the storage steps fit into the plan's step budget. */
 const TABLES_READ_MAX = 2
 
 /** Checkpoints, reopens or exports an attached file, which other sessions may have as their default database. */

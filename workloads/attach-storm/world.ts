@@ -60,7 +60,10 @@ export function surely(sql: string): Statement {
   return statement(sql, { expect: 'ok' })
 }
 
-/** Whether the session's default database was detached. Hardly any statement binds until the default is set back. */
+/**
+ * Whether the session's default database was detached. Almost every statement then fails to bind
+ * until the default is reset.
+ */
 export function isStranded(world: AttachPlanState, session: string): boolean {
   const { home } = stateOf(world, session)
   return home !== undefined && !world.attached.has(home)

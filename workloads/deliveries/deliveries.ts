@@ -37,14 +37,14 @@ const FAILING: readonly (readonly [ErrorClass, LogicalStatement['kind'], string]
   ['constraint', 'returning', 'INSERT INTO t (k) VALUES (5000), (1) RETURNING k'],
 ]
 
-/** A statement that fails in the same way however it is sent, and leaves the table as it is. */
+/** Draws a statement that fails the same way in every protocol mode and leaves the table unchanged. */
 function someFailure(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   const [expect, kind, text] = dice.pick(FAILING)
   reach(world, `fails-${expect}`)
   return { kind, text: () => text, expect }
 }
 
-/** Steps kept free for the last read. */
+/** Steps reserved for the final read. */
 const CLOSING_STEPS = 1
 const WAYS_MAX = 12
 const WAYS_MIN = 4
@@ -75,7 +75,7 @@ export const deliveries = defineWorkload({
     }),
 })
 
-/** As many ways as the plan has steps left for. Each takes `each` steps, and `before` steps come first. */
+/** Draws as many protocol modes as fit into the plan. Each takes `each` steps, after `before` setup steps. */
 function ways(world: DeliveryPlanState, logical: LogicalStatement, fit: Fit) {
   const { dice, each = 1, before = 0, inside } = fit
   const most = Math.floor((room(world, CLOSING_STEPS) - before - STEPS_OF_PLACES) / each)
@@ -83,7 +83,10 @@ function ways(world: DeliveryPlanState, logical: LogicalStatement, fit: Fit) {
   return someWays(logical, { context: world.context, dice, count, inside })
 }
 
-/** Steps kept free for the ways that take more: a reconnect takes two more, a statement that is sent twice one more. */
+/**
+ * Steps reserved for modes that need extra ones: two for a reconnect, and one for a statement that
+ * is sent twice.
+ */
 const STEPS_OF_PLACES = 3
 
 interface Fit {
@@ -111,7 +114,10 @@ function readBatch(world: DeliveryPlanState, dice: Dice): void {
 
 const STEPS_OF_CHANGE = 6
 
-/** Runs a named statement before and after DDL on its table. The answers may differ, so the two have different `same` names. */
+/**
+ * Runs a named statement before and after DDL on its table. The results may differ, so the two runs
+ * get different `same` names.
+ */
 function readAfterChange(world: DeliveryPlanState, dice: Dice): void {
   if (room(world, CLOSING_STEPS) < STEPS_OF_CHANGE + WAYS_MIN) return
   reach(world, 'named-after-ddl')

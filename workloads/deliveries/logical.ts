@@ -13,10 +13,13 @@ import {
 
 export type ValuePrinter = (value: TypedText) => string
 
-/** A statement without the way in which it is sent: its text, with places for its values. */
+/** A statement independent of its protocol mode. `text` can print its values as literals or as parameters. */
 export interface LogicalStatement {
   readonly text: (value: ValuePrinter) => string
-  /** `read`: a SELECT; `returning`: a write with rows; `write`; `batch`: several SELECTs in one text. */
+  /**
+   * `read`: a SELECT. `returning`: a write that returns rows. `write`: any other write. `batch`:
+   * several SELECTs in one text.
+   */
   readonly kind: 'read' | 'returning' | 'write' | 'batch'
   readonly hasValues?: boolean
   readonly expect: ErrorClass | 'ok'
@@ -29,7 +32,10 @@ export interface DeliveryForm {
   readonly parameters?: boolean
 }
 
-/** The statement for one way of sending. All steps with the same `same` name must give the same answer. */
+/**
+ * Builds the statement for one protocol mode. All steps with the same `same` name must return the
+ * same result.
+ */
 export function written(logical: LogicalStatement, sending: DeliveryForm, same: string): Statement {
   const params: Parameter[] = []
   const asPlace: ValuePrinter = (value) => {

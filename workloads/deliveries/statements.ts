@@ -80,7 +80,10 @@ function nested(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   return read(() => `SELECT ${['k', ...items].join(', ')} FROM ${table.name} ORDER BY k`, ORDERED)
 }
 
-/** Counts, sums, minima and maxima where they are exact. Sums have wider types than their columns. */
+/**
+ * Selects counts, and minima and sums for the types where they are exact. Sums have wider types
+ * than their columns.
+ */
 function aggregates(world: DeliveryPlanState): LogicalStatement {
   const { table } = world
   reach(world, 'aggregate')
@@ -109,7 +112,7 @@ function noRows(world: DeliveryPlanState): LogicalStatement {
 
 const MANY_ROWS = 40
 
-/** More rows than the pages of most portals hold, in order. */
+/** An ordered result that spans several pages for most fetch sizes. */
 function many(world: DeliveryPlanState): LogicalStatement {
   reach(world, 'many-rows')
   const list = [
@@ -129,7 +132,7 @@ export function batch(world: DeliveryPlanState, dice: Dice): LogicalStatement {
   return { kind: 'batch', text, expect: 'ok' }
 }
 
-/** A key that no row has. No row keeps it either, because every write is rolled back. */
+/** An unused key. It stays unused because every write is rolled back. */
 const NEW_KEY = 1_000
 
 interface Writing {

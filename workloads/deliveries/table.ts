@@ -33,7 +33,7 @@ export function furnish(world: DeliveryPlanState, dice: Dice): DeliveryPlanState
   return world
 }
 
-/** Types that clients send in every format; half of all values are of one of them. */
+/** Types that clients send in every format. Half of all draws pick one of these. */
 const COMMON = [
   ...['VARCHAR', 'VARCHAR', 'BIGINT', 'INTEGER', 'SMALLINT', 'DOUBLE', 'FLOAT', 'BOOLEAN'],
   ...['DECIMAL(18,2)', 'DECIMAL(38,10)', 'TIMESTAMP', 'TIMESTAMP WITH TIME ZONE', 'DATE', 'TIME'],
@@ -80,7 +80,7 @@ function valueIn({ type }: TrackedColumn, rowIndex: number, dice: Dice): string 
   return literal(drawValue(columnType(type), dice))
 }
 
-/** Values of types that no text can be cast to. */
+/** Expressions for values that cannot be produced by casting a string. */
 const BY_EXPRESSION: Readonly<Record<string, readonly string[]>> = {
   VARIANT: [
     '42::VARIANT',
@@ -112,7 +112,7 @@ export function keyValue(key: number, dice: Dice): TypedText {
   return { type: dice.pick(KEY_TYPES), text: String(key) }
 }
 
-/** DDL on the table. A statement that was prepared before may have other columns afterwards. */
+/** Runs DDL on the table, which may change the columns of a statement that is already prepared. */
 export function changeTable(world: DeliveryPlanState, dice: Dice): void {
   dice.pick([addColumn, dropColumn, createAgain, addIndex])(world, dice)
 }

@@ -3,7 +3,10 @@ import { type LogicalStatement, written } from './logical.js'
 import type { NamedDelivery } from './ways.js'
 import { type DeliveryPlanState, elsewhere, HOME, reconnect, say } from './world.js'
 
-/** Sends a statement in each of these ways, one after the other. They share one `same` name, so all answers must agree. */
+/**
+ * Sends a statement in each of the given protocol modes. The steps share one `same` name, so all
+ * results must agree.
+ */
 export function tell(
   world: DeliveryPlanState,
   logical: LogicalStatement,
@@ -29,7 +32,7 @@ interface One {
   readonly dice: Dice
 }
 
-/** Sends a statement in one way; `way` may ask for a second sending, another session or a reconnect. */
+/** Sends a statement in one protocol mode, which may call for a repeat, another session or a reconnect. */
 export function sendOne(
   world: DeliveryPlanState,
   logical: LogicalStatement,
@@ -43,7 +46,7 @@ export function sendOne(
   if (way.twice) say(world, what, session)
 }
 
-/** Sends all ways in one transaction, so that they read the same state. For reads only. */
+/** Sends a read in all modes within one transaction, so that they see the same state. */
 export function tellInside(
   world: DeliveryPlanState,
   logical: LogicalStatement,
@@ -55,7 +58,7 @@ export function tellInside(
   finish(world.script, HOME, 'ROLLBACK')
 }
 
-/** Sends each way in a transaction of its own, reads what it changed, and rolls back. */
+/** For each mode, sends the statement in a separate transaction, reads its changes, and rolls back. */
 export function tellApart(
   world: DeliveryPlanState,
   logical: LogicalStatement,
@@ -71,6 +74,6 @@ export function tellApart(
 }
 
 interface WriteDeliveryPlan extends DeliveryPlan {
-  /** The read after the write. Its answer must be the same for every way. */
+  /** The read that follows the write. Its result must be the same in every mode. */
   readonly look?: LogicalStatement
 }

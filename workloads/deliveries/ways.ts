@@ -5,11 +5,14 @@ export interface NamedDelivery {
   readonly feature: string
   readonly sending: DeliveryForm
   readonly needs?: Capability
-  /** The kinds of statement that can be sent this way; absent: every kind but `batch`. */
+  /** The kinds of statement that this mode supports. Default: all except `batch`. */
   readonly kinds?: readonly LogicalStatement['kind'][]
-  /** Sent twice, so that a named statement is used again. */
+  /** Send the statement twice, so that a named statement is reused. */
   readonly twice?: true
-  /** Sent by another session, mostly on another node, or after a reconnect. Not possible inside a transaction. */
+  /**
+   * Send from another session, usually on another node, or after a reconnect. Not possible inside a
+   * transaction.
+   */
   readonly place?: 'elsewhere' | 'reconnected'
 }
 
@@ -17,7 +20,7 @@ const WITH_ROWS = ['read', 'returning'] as const
 const ROWS_OF_ALL = 1_000
 const binary = { results: 'binary' } as const
 
-/** All ways for a single statement. The first, a simple query, is always among those that are chosen. */
+/** All protocol modes for a single statement. The first, a simple query, is always selected. */
 export const WAYS: readonly NamedDelivery[] = [
   { feature: 'simple', sending: { delivery: 'simple' } },
   { feature: 'extended', sending: { delivery: 'extended' } },
@@ -100,11 +103,14 @@ interface DeliveryConstraints {
   readonly context: WorkloadContext
   readonly dice: Dice
   readonly count: number
-  /** Inside a transaction, where only the ways that stay in the session are possible. */
+  /** Inside a transaction, only modes that keep the same connection are possible. */
   readonly inside?: boolean
 }
 
-/** The simple query comes first. A statement that is to fail is read to its end: its error may come late. */
+/**
+ * Draws protocol modes, starting with the simple query. Statements that should fail only get modes
+ * that read the whole result, because the error may come late.
+ */
 export function someWays(
   logical: LogicalStatement,
   { context, dice, count, inside }: DeliveryConstraints,

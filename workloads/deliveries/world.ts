@@ -7,7 +7,10 @@ import {
 } from '../../src/building-blocks.js'
 import { newPlan, type PlanState } from '../plan-state.js'
 
-/** The session that sends most statements. One of the others is on the same node, with named statements of its own. */
+/**
+ * The session that sends most statements. One other session is on the same node and has its own
+ * named statements.
+ */
 export const HOME = 'a'
 
 export interface DeliveryPlanState extends PlanState {

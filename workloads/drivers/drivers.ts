@@ -13,10 +13,10 @@ import { DRIVERS, recordingOf } from './recordings.js'
 import { withValues } from './values.js'
 import { type DriverPlanState, isKnownTo, look, newWorld, say } from './world.js'
 
-/** Steps kept free for the longest action and the last read. */
+/** Steps reserved for the longest action and the final read. */
 const CLOSING_STEPS = 14
 
-/** The messages of the driver, with keys that are new in this plan and with other values. */
+/** Replays one recorded driver action, with fresh keys and random values. */
 function perform(world: DriverPlanState, dice: Dice): void {
   const { context, recording } = world
   const [action, all] = dice.pick([...recording.actions])

@@ -7,7 +7,7 @@ import {
 } from '../../src/building-blocks.js'
 import { UNUSUAL_NAMES } from '../unusual-names.js'
 
-/** By the names of the table and its columns in a recording. */
+/** Maps the table and column names in a recording to the names that a plan uses. */
 export type Names = ReadonlyMap<string, string>
 
 export const COLUMNS = {
@@ -21,7 +21,7 @@ export const COLUMNS = {
   tame: 'BOOLEAN',
 } as const
 
-/** PostgreSQL cuts names after 63 bytes. */
+/** PostgreSQL truncates names to 63 bytes. */
 const LONG = 'a_name_that_is_longer_than_the_sixty_three_bytes_of_PostgreSQL_is_kept'
 
 export function drawNames({ supports }: WorkloadContext, dice: Dice): Names {

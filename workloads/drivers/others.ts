@@ -1,7 +1,7 @@
 import { type Dice, freshNumber, reach, statement } from '../../src/building-blocks.js'
 import { connectAgain, type DriverPlanState, say } from './world.js'
 
-/** Two sessions, one after the other, make a temporary table of the same name. */
+/** Two consecutive connections each create a temporary table with the same name. */
 export function temporaryTables(world: DriverPlanState): void {
   reach(world, 'temporary-tables')
   const name = `basket_${freshNumber(world)}`
@@ -12,7 +12,7 @@ export function temporaryTables(world: DriverPlanState): void {
   }
 }
 
-/** Frameworks and tracers write a comment before each statement. */
+/** Alternative spellings of BEGIN. Frameworks and tracers put a comment before each statement. */
 const BEGINS = [
   'START TRANSACTION',
   '/* trace=7 */ BEGIN',
@@ -32,7 +32,10 @@ export function commentBeforeBegin(world: DriverPlanState, dice: Dice): void {
 
 const LONG = 'a_name_of_which_only_the_end_behind_sixty_three_bytes_says_what_it_is_'
 
-/** PostgreSQL cuts such names, and DuckDB does not. */
+/**
+ * Creates tables whose names differ only after 63 bytes. PostgreSQL truncates such names, but
+ * DuckDB does not.
+ */
 export function longNames(world: DriverPlanState): void {
   if (!world.context.supports('duckdb-types')) return
   reach(world, 'long-names')

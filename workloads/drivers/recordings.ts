@@ -25,10 +25,10 @@ const TEXTS = {
   DuckDB: DUCKDB,
 }
 
-/** What a driver sends, as it was recorded between its client in scripts/drivers/ and PostgreSQL. */
+/** A driver's messages, as recorded between its client in scripts/drivers/ and PostgreSQL. */
 export interface Recording {
   readonly driver: Driver
-  /** Sent at every connect. */
+  /** The statements that the driver sends on every new connection. */
   readonly greeting: readonly Statement[]
   readonly actions: ReadonlyMap<string, readonly Statement[]>
 }

@@ -6,7 +6,7 @@ import {
   type Statement,
 } from '../../src/building-blocks.js'
 
-/** Texts that clients and servers have mistaken for something else, first of all for NULL. */
+/** Strings that clients and servers have misinterpreted, most often as NULL. */
 const TEXTS = [
   '\\N',
   '\\\\N',
@@ -31,7 +31,10 @@ const BY_TYPE: Readonly<Record<string, readonly string[]>> = {
   BOOLEAN: ['true', 'false'],
 }
 
-/** With other values in place of the recorded ones. The keys of new rows, from 100 on, begin at `first`. */
+/**
+ * Replaces the recorded values with random ones. The keys of new rows, recorded as 100 and up, are
+ * shifted to start at `first`.
+ */
 export function withValues(recorded: Statement, first: number, dice: Dice): Statement {
   const key = (text: string) => String(Number(text) < 100 ? text : Number(text) - 100 + first)
   const name = dice.pick(TEXTS)
@@ -52,7 +55,7 @@ export function withValues(recorded: Statement, first: number, dice: Dice): Stat
 }
 
 function copied(data: CopyData, name: string, key: (text: string) => string): CopyData {
-  // In binary, a key has four bytes behind their number.
+  // In binary COPY, a key is a four-byte value that follows its length, 00000004.
   if ('hex' in data)
     return {
       hex: data.hex.replaceAll(/(?<=00000004)0000006[5-9ab]/g, (bytes) =>

@@ -46,11 +46,11 @@ export function newWorld(
   return world
 }
 
-/** Sends a statement about the table `duck` with the names that it has in this plan. */
+/** Adds a statement about the table `duck`, rewritten to use this plan's table and column names. */
 export function say(world: DriverPlanState, what: Statement): void {
   const { names, script, context } = world
   const { sql, postgres } = withSteps(what, context.supports)
-  // Catalogs have columns that are called `name`, too.
+  // Only rename in statements about `duck`, because catalog tables also have a `name` column.
   const isAboutTable = postgres !== undefined && /\bduck\b/.test(postgres)
   const named = isAboutTable ? { postgres: withNames(postgres, names) } : { postgres }
   send(script, SESSION, { expect: 'ok', ...what, sql: withNames(sql, names), ...named })
@@ -61,15 +61,19 @@ function greet(world: DriverPlanState): void {
   for (const one of recording.greeting) if (isKnownTo(one, context.supports)) say(world, one)
 }
 
-/** A server that drops the request to cancel has to finish the query, which takes some seconds. */
+/**
+ * Shortens the query that gets canceled. A server that drops the cancel request has to finish it,
+ * which should take only seconds.
+ */
 function withSteps(one: Statement, supports: WorkloadContext['supports']): Statement {
   const steps = supports('duckdb-types') ? '40000' : '4000000'
   return { ...one, sql: one.sql.replace('n < 40000000', `n < ${steps}`) }
 }
 
 /**
- * Cursors in SQL, savepoints and what reads PostgreSQL's own tables: `probe drivers` says whether a server has them. A text
- * that begins a transaction is needed by what follows.
+ * Matches SQL cursors, savepoints and reads of PostgreSQL's system tables, whose support `probe
+ * drivers` reports. A text that starts with BEGIN never matches, because later statements need its
+ * transaction.
  */
 const ONLY_IN_POSTGRES = /^(?!begin\b)[\s\S]*\b(?:declare|fetch|close|savepoint|release|pg_\w+)\b/i
 
@@ -77,7 +81,7 @@ export function isKnownTo({ postgres = '' }: Statement, supports: WorkloadContex
   return !supports('duckdb-types') || !ONLY_IN_POSTGRES.test(postgres)
 }
 
-/** As a pool does when it has no connection left: the next client gets a new one. */
+/** Reconnects, as when a pool has no connection left and gives the next client a new one. */
 export function connectAgain(world: DriverPlanState): void {
   world.script.steps.push({ kind: 'close', session: SESSION }, { kind: 'open', session: SESSION })
   greet(world)
@@ -88,10 +92,16 @@ export function look(world: DriverPlanState): Plan {
   return planFrom(world.script)
 }
 
-/** Pools send these to check or reset a connection, and take another one if that fails. */
+/**
+ * Pools send these to check or reset a connection. Failures are harmless, because the pool then
+ * uses another connection.
+ */
 const OF_POOLS = /^(?:DISCARD ALL|SELECT 1)?$/
 
-/** All that a driver needs of what it was recorded to send, behind the making of its table and before a look at it. */
+/**
+ * Builds a plan that creates the table, replays all recorded statements that the driver depends on,
+ * and reads the table.
+ */
 export function wholeRecording(
   { driver, greeting, actions }: Recording,
   supports: WorkloadContext['supports'],

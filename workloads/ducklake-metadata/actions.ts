@@ -9,13 +9,16 @@ import type { CommitDelivery, PlanFragment } from './steps.js'
 export interface Stage {
   readonly catalog: Catalog
   readonly sessions: readonly string[]
-  /** The number of its first operation. */
+  /** The number to give to the next operation. */
   readonly number: number
-  /** Writers of the same row or key wait for each other, as in PostgreSQL. */
+  /** Whether writers of the same row or key block each other, as in PostgreSQL. */
   readonly waits: boolean
 }
 
-/** An action is chosen without knowing the catalog, and then makes a valid scene of it; undefined if there is none. */
+/**
+ * An action is drawn before the catalog is known. It then builds a valid plan fragment for that
+ * catalog, or returns undefined if there is none.
+ */
 export type PlannedAction = (stage: Stage) => PlanFragment | undefined
 
 export interface PlannedOperation {
@@ -28,7 +31,10 @@ function sessionsFrom({ sessions }: Stage, first: number): readonly string[] {
   return [...sessions.slice(at), ...sessions.slice(0, at)]
 }
 
-/** The chosen operations, each in a session of its own. One without a target is CREATE TABLE instead. */
+/**
+ * Assigns each planned operation to its own session. An operation with nothing to act on becomes a
+ * CREATE TABLE.
+ */
 function writersOf(
   stage: Stage,
   wanted: readonly PlannedOperation[],
@@ -53,7 +59,7 @@ interface OperationPlan {
   readonly style?: CommitDelivery
 }
 
-/** A scene about one operation. It gets all sessions, that of the operation first. */
+/** Builds a plan fragment for one operation. `sessions` lists all sessions, starting with the operation's. */
 export type OperationScene = (
   base: Catalog,
   work: SessionOperation,
@@ -71,7 +77,7 @@ export function acts(planned: OperationPlan, scene: OperationScene): PlannedActi
 interface PlannedRace extends Pick<RacePlan, 'turns' | 'style' | 'rollsBackAlways'> {
   readonly wanted: readonly PlannedOperation[]
   readonly session: number
-  /** Another session reads between a batch and its COMMIT, if the plan has one more. */
+  /** If the plan has a spare session, it reads between a batch and its COMMIT. */
   readonly watched: boolean
 }
 

@@ -15,7 +15,7 @@ import { ask, begin, commit, type PlanFragment, say } from './steps.js'
 export interface LakeCreationPlan {
   /** The catalog is in an attached in-memory database, not in a schema. */
   readonly attached: boolean
-  /** The client first attaches a database with the option HIDDEN, which no list of databases shows. */
+  /** The client first attaches a HIDDEN database, which does not appear in any database list. */
   readonly hidden: boolean
   /** A new lake, or one of version 0.1 or 0.3, which a newer client migrates. */
   readonly birth: LakeCreation | 'migrated' | 'migrated-from-0.3'
@@ -85,7 +85,10 @@ function migration(
   ]
 }
 
-/** The client hides the database of a catalog. No other session finds it, so it is detached at once. */
+/**
+ * The client attaches a catalog's database as HIDDEN. Other sessions cannot see it, so it is
+ * detached immediately.
+ */
 function hiddenDatabase(session: string) {
   const name = '"${db:hidden}"'
   const probe = `SELECT NULL AS ge_probe FROM ${name}."main".ducklake_metadata LIMIT 1`

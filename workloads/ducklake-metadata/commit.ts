@@ -34,7 +34,8 @@ export function commitOf(operation: Operation, base: Catalog, number: number): C
     ],
   })
   const signature = number % 7 === 3 ? signatureOf(number) : {}
-  // NULL if there are no changes: the client could not parse an empty text between those of other snapshots.
+  // Use NULL if there are no changes. The client cannot parse an empty string when it joins the
+  // changes of several snapshots.
   const made = changes.length > 0 ? changes.map(printChange).join(',') : null
   insert(draft, 'changes', {
     ducklake_snapshot_changes: [{ snapshot_id: snapshotId, changes_made: made, ...signature }],
@@ -54,7 +55,10 @@ export interface CommitTransaction {
   readonly commit: Commit
 }
 
-/** A client's first attempt, with the statements of its operation. A retry is `commitOf` alone. */
+/**
+ * Builds a client's first attempt, including the operation's prelude queries. A retry is just
+ * `buildCommit`.
+ */
 export function firstAttempt(
   operation: Operation,
   base: Catalog,

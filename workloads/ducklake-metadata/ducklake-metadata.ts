@@ -34,7 +34,10 @@ function attaches(supports: WorkloadContext['supports']): boolean {
   return supports('attach-memory')
 }
 
-/** How the lake is created, and how often. Versions differ only in names and columns of plain SQL. */
+/**
+ * The ways to create the lake, with their weights. The versions use the same plain SQL and differ
+ * only in names and columns.
+ */
 const BIRTHS: readonly (readonly [weight: number, birth: LakeCreationPlan['birth']])[] = [
   [5, { spec: '1.0', encrypted: false }],
   [2, { spec: '1.0', encrypted: false, isMigratedLater: true }],

@@ -129,7 +129,7 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
 
 const sequel = fc.constantFrom(...SEQUELS)
 
-/** Operations that build on one another, which single random ones rarely do. */
+/** Sequences of operations that build on one another, which independent random operations rarely do. */
 const sequelIntents: fc.Arbitrary<readonly PlannedAction[]> = fc
   .record({ chapters: sequel, pick, session, turns })
   .map(({ chapters, ...by }) => chapters.map((chapter) => chapter(by)))

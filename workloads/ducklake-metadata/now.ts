@@ -17,7 +17,10 @@ import {
 const SCHEDULED = 'ducklake_files_scheduled_for_deletion'
 const BOUND_TIME = /TIMESTAMPTZ '[^']*'/g
 
-/** All NOW() of a batch must give the same time. It is rolled back, because the clocks of both sides differ. */
+/**
+ * Checks that every NOW() in a batch returns the same time. The batch is rolled back, because the
+ * two sides have different clocks.
+ */
 export function nowInBatchScene(base: Catalog, work: SessionOperation): PlanFragment | undefined {
   const { session } = work
   const { prelude, commit: made } = firstAttempt(work.operation, base, work.number)
@@ -39,7 +42,10 @@ WHERE snapshot_id = ${made.after.snapshotId} UNION ALL ${scheduleTimes(files)}`
   }
 }
 
-/** The same with a COMMIT. The rows with these times are deleted before any query shows a time. */
+/**
+ * Like `nowInBatchScene`, but commits. The rows with these times are deleted before any query can
+ * return one.
+ */
 export function nowCommittedScene(
   base: Catalog,
   work: SessionOperation,
@@ -84,7 +90,7 @@ function scheduleTimes(files: readonly MetadataRow[]): string {
   return `SELECT schedule_start AS moment FROM {M}.${SCHEDULED} WHERE data_file_id IN (${ids})`
 }
 
-/** Returns the number of different times: 1 if NOW() gave the same time everywhere. */
+/** A query that counts distinct times. The count is 1 if every NOW() returned the same time. */
 function distinctTimes(times: string) {
   return oneRow(
     `SELECT COUNT(DISTINCT moment) AS ge_moments, COUNT(*) AS ge_times FROM (${times}) ge_all`,

@@ -3,15 +3,18 @@ import type { Draft } from './catalog/draft.js'
 import { now } from './catalog/value.js'
 import type { ClientQuery, ClientQueryMaker, QueryChoices } from './read.js'
 
-/** One operation of a client in a transaction, with fixed targets. A retry writes it again for a newer catalog, with new ids. */
+/**
+ * One transactional client operation with fixed targets. A retry applies it to a newer catalog,
+ * with new ids.
+ */
 export interface Operation {
   readonly features: readonly string[]
-  /** Whether the targets still exist. Otherwise the client cannot make this commit. */
+  /** Whether the targets still exist. If not, the client cannot commit the operation. */
   readonly applies: (catalog: Catalog) => boolean
   readonly write: (draft: Draft) => void
   /** The statements before the commit, which depend on the snapshot that was read. A retry does not send them again. */
   readonly prelude?: (catalog: Catalog) => readonly ClientQuery[]
-  /** The statements after the COMMIT, each without a transaction. */
+  /** The statements after the COMMIT, sent outside any transaction. */
   readonly aftermath?: (catalog: Catalog) => readonly ClientQuery[]
 }
 
@@ -19,10 +22,13 @@ export interface OperationChoices extends QueryChoices {
   readonly flag: boolean
 }
 
-/** Makes an operation that is valid for the catalog; undefined if it has no target for it. */
+/**
+ * Builds an operation that is valid for the catalog. Returns undefined if the catalog has no
+ * suitable target.
+ */
 export type OperationMaker = (catalog: Catalog, pick: OperationChoices) => Operation | undefined
 
-/** For `choose`: the last element, which is the newest row. */
+/** Makes `choose` return the last element, which is the newest row. */
 export const NEWEST = -1
 
 export function choose<T>(from: readonly T[], n: number): T | undefined {
@@ -47,7 +53,7 @@ function chooseTable<T extends QueryChoices>(catalog: Catalog, pick: T) {
   return table && { ...pick, catalog, table, tableId: Number(table.table_id) }
 }
 
-/** An operation on a live table, which it needs until its commit. */
+/** Defines an operation on a live table. The table must still exist when the operation commits. */
 export function onTable(
   plan: (chosen: TableInCatalog & OperationChoices) => Omit<Operation, 'applies'>,
 ): OperationMaker {
@@ -66,7 +72,10 @@ export function aboutTable(
   }
 }
 
-/** The row of a data or delete file that is scheduled for deletion, with its path relative to the lake's. */
+/**
+ * Builds the row that schedules a data or delete file for deletion. Its path is relative to the
+ * lake's data path.
+ */
 export function scheduledRow(catalog: Catalog, file: MetadataRow, key: string): MetadataRow {
   const directory = file.path_is_relative ? directoryOf(catalog, file) : ''
   return {

@@ -23,7 +23,7 @@ interface PlanProgress {
   readonly operations: number
 }
 
-/** Makes a scene of each action on the catalog so far. One that would make the plan too long is left out. */
+/** Applies each action to the catalog in turn, and skips those that would make the plan too long. */
 export function planOf(recipe: PlanInputs): Plan {
   const names = recipe.sessions.map((one) => one.name)
   const ending = closing(names)
@@ -53,7 +53,7 @@ function isMigratedLater(birth: LakeCreationPlan['birth']): boolean {
   return typeof birth !== 'string' && birth.isMigratedLater === true
 }
 
-/** So many actions come before the migration. The plan has room for about as many after it. */
+/** The number of actions before the migration. The plan has room for about as many after it. */
 const BEFORE_MIGRATION = 5
 
 /** Another session keeps a transaction open while the client migrates the lake. */
@@ -67,10 +67,13 @@ function withMigration(actions: readonly PlannedAction[]): readonly PlannedActio
 const LONG_BIRTH = 40
 const SHORT_BIRTH = { hidden: false, birth: DEFAULT_BIRTH } as const
 
-/** Almost every scene has at least this many steps. A plan with less room gets no more scenes. */
+/** Almost every plan fragment has at least this many steps. Once less room is left, no more are added. */
 const SCENE_MIN = 3
 
-/** Operation numbers for each action: a race has one for each writer, every other action at most one. */
+/**
+ * The operation numbers reserved per action. A race needs one per writer, and any other action at
+ * most one.
+ */
 const OPERATIONS_PER_ACTION = WRITERS_MAX
 
 const EMPTY_PROGRESS: PlanProgress = {
@@ -101,7 +104,7 @@ function inSchema(step: Step, schema: string): Step {
   return { ...step, statement }
 }
 
-/** Without COPY, the same query is sent as a simple query. */
+/** If the endpoint does not use COPY, sends the same query as a simple query. */
 function withCopies(step: Step, copies: boolean): Step {
   if (copies || step.kind !== 'statement' || step.statement.delivery !== 'copy') return step
   return { ...step, statement: { ...step.statement, delivery: 'simple' } }

@@ -1,7 +1,7 @@
 import type { Comparison, Parameter, Statement } from '../../src/building-blocks.js'
 import type { Catalog, Change } from './catalog/catalog.js'
 
-/** A query and how its rows are compared, or a change outside of a batch. `{M}` stands for the metadata schema. */
+/** A query with its comparison rule, or a write outside a batch. `{M}` stands for the metadata schema. */
 export interface ClientQuery extends Partial<Change> {
   readonly sql: string
   readonly compare?: Comparison
@@ -12,7 +12,7 @@ export interface ClientQuery extends Partial<Change> {
   readonly features?: readonly string[]
 }
 
-/** Makes queries about a catalog; an empty list if it has nothing to query. */
+/** Builds queries for a catalog. Returns an empty list if there is nothing to query. */
 export type ClientQueryMaker = (catalog: Catalog, pick: QueryChoices) => readonly ClientQuery[]
 
 export interface QueryChoices {
@@ -36,7 +36,7 @@ export function oneRow(sql: string, ...features: readonly string[]): ClientQuery
   return { sql, compare: ONE_ROW, features }
 }
 
-/** Whether a table exists. A catalog error means that it does not. */
+/** A query that tests whether a table exists. A catalog error means that it does not. */
 export function probe(table: string, exists: boolean, ...features: readonly string[]): ClientQuery {
   return {
     sql: `SELECT NULL AS ge_probe FROM {M}.${table} LIMIT 1`,
@@ -48,7 +48,7 @@ export function probe(table: string, exists: boolean, ...features: readonly stri
 
 const PLAIN = { begin: 'begin_snapshot', end: 'end_snapshot' }
 
-/** The condition by which every query selects the rows of a version. Inlined tables may have other names for the columns. */
+/** The SQL condition for the rows visible at a snapshot. Inlined tables may use different column names. */
 export function visible(version: number, alias = '', names = PLAIN): string {
   const [begin, end] = [`${alias}${names.begin}`, `${alias}${names.end}`]
   return `${version} >= ${begin} AND (${version} < ${end} OR ${end} IS NULL)`

@@ -80,7 +80,7 @@ export function rollbackScene(base: Catalog, work: SessionOperation): PlanFragme
   }
 }
 
-/** A batch whose last statement violates a primary key. None of its changes may stay. */
+/** A batch whose last statement violates a primary key. None of its changes may persist. */
 function brokenScene(
   base: Catalog,
   work: SessionOperation,
@@ -107,7 +107,8 @@ function brokenScene(
     steps: [
       ...begun.steps,
       ...sendBatch(session, { statements, style, failure }),
-      // DuckDB answers the COMMIT of an aborted transaction without an error, other servers perhaps with ROLLBACK.
+      // DuckDB accepts the COMMIT of an aborted transaction without an error. Other servers may
+      // respond with ROLLBACK.
       ending === 'rollback' ? rollback(session) : say(session, 'COMMIT', { expect: undefined }),
       countSnapshots(session),
       ask(session, latestSnapshot),

@@ -39,7 +39,7 @@ export function transaction(
   return { steps, features, catalog: afterAll(base, said) }
 }
 
-/** Which statement of a batch fails, and how; undefined if the batch succeeds. */
+/** The index of the batch statement that fails, and its error class. */
 export interface ExpectedFailure {
   readonly at: number
   readonly expect: Statement['expect']
@@ -65,7 +65,10 @@ export function sendBatch(
   })
 }
 
-/** INSERTs into metadata tables are sent with parameters, other statements with constants. */
+/**
+ * Sends a statement over the extended protocol. INSERTs into metadata tables use parameters, and
+ * other statements use literals.
+ */
 function extended(session: string, one: BatchStatement, expect: Statement['expect']): Step {
   const inserted = one.effects.find(isMetadataInsert)
   const more = inserted && byParameters(inserted)

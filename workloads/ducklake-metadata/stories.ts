@@ -48,7 +48,10 @@ interface ActionContext {
 
 type Chapter = (by: ActionContext) => PlannedAction
 
-/** An operation in a part of a story, which a race or a batch with NOW() can also have. */
+/**
+ * A sequence step that commits one operation. `wish` exposes the operation, so that a race or a
+ * NOW() batch can reuse it.
+ */
 interface Deed extends Chapter {
   readonly wish: Wish
 }
@@ -90,7 +93,10 @@ function nowIn({ wish }: Deed, scene: OperationScene): Chapter {
   return ({ pick, session }) => acts({ wanted: wantedOf(wish, pick), session }, scene)
 }
 
-/** Pairs that conflict, or should by the client's conflict matrix and do not. Random choices rarely give one. */
+/**
+ * Pairs of operations that conflict, or that should but are missed by the client's conflict matrix.
+ * Random choice rarely produces such a pair.
+ */
 export const RIVALS: readonly (readonly Wish[])[] = [
   [{ make: inlineFileDelete }, { make: mergeFiles }],
   [{ make: inlineFileDelete }, { make: rewriteFiles }],
@@ -108,10 +114,10 @@ export const RIVALS: readonly (readonly Wish[])[] = [
   [{ make: flushInlined }, { make: flushInlined }],
 ]
 
-/** Values for createTable that choose a template, and an inlined table with it. */
+/** Values that make createTable pick a given column template and create an inlined table. */
 const TABLE = { nested: 16, integers: 8, texts: 6, everyType: 18, times: 12 } as const
 
-/** Tables whose rows stay in the catalog: they are inserted, changed, read in every way, and flushed. */
+/** Sequences on inlined tables, whose rows are inserted, changed, read in every way, and flushed. */
 const INLINED_STORIES: readonly (readonly Chapter[])[] = [
   [
     does(createTable, { value: TABLE.nested, flag: false }),
@@ -159,7 +165,7 @@ const INLINED_STORIES: readonly (readonly Chapter[])[] = [
   ],
 ]
 
-/** Files lose rows and are rewritten. Then the rewritten files are merged, and so are newer ones. */
+/** Deletes rows and rewrites the files, and then merges the rewritten files and some newer ones. */
 const CHECKPOINT: readonly Chapter[] = [
   does(createTable, { value: TABLE.integers, flag: true }),
   onNewest(insertFiles, { flag: true }),

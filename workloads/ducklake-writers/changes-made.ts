@@ -3,7 +3,7 @@ import type { SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 
 const ENTRY = /([a-z_]+):(?:(\d+)|("(?:[^"]|"")*")(?:\.("(?:[^"]|"")*"))?)(?:,|$)/y
 
-/** Undefined if the text does not follow the grammar, which a client takes for an error. */
+/** Parses `changes_made`. Returns undefined if it is malformed, which a client treats as an error. */
 export function readChanges(said: string, catalog: Catalog): readonly SnapshotChange[] | undefined {
   const changes: SnapshotChange[] = []
   ENTRY.lastIndex = 0
@@ -22,7 +22,10 @@ interface Entry {
   readonly names: readonly (string | undefined)[]
 }
 
-/** Kinds of change that only other programs make need no case of their own: no change of ours conflicts with them. */
+/**
+ * Change kinds that only other programs produce need no special handling, because none of
+ * goldeneye's changes conflict with them.
+ */
 function changeOf(
   { kind, id, names: [first = '', second] }: Entry,
   catalog: Catalog,

@@ -13,7 +13,10 @@ const TABLES_MIN = 2
 const NUMBER_MAX = 10_000
 const WEIGHTS = OPERATIONS.reduce((sum, { weight }) => sum + weight, 0)
 
-/** Above `tablesMax` no table is added, because every client that retries reads the statistics of all tables. */
+/**
+ * Draws an operation. No table is added beyond `tablesMax`, because every retry reads the
+ * statistics of all tables.
+ */
 export function chooseOperation(catalog: Catalog, dice: Dice, tablesMax: number): Operation {
   const pick = {
     target: dice.below(NUMBER_MAX),
@@ -42,7 +45,10 @@ function draw(dice: Dice): OperationMaker {
   return insertFiles
 }
 
-/** None of them fails on purpose, because an error aborts the transaction on some endpoints. */
+/**
+ * Draws extra reads. Reads that fail on purpose are excluded, because an error aborts the
+ * transaction on some endpoints.
+ */
 export function extraReads(
   catalog: Catalog,
   { dice, reads }: { readonly dice: Dice; readonly reads: number },

@@ -8,7 +8,7 @@ export function isRetried(message: string): boolean {
   return RETRY_WORDS.some((word) => lower.includes(word))
 }
 
-/** The changes of others, with these files in each of their deletes. */
+/** Sets the touched files on each delete in the other clients' changes. */
 export function withFiles(
   theirs: readonly SnapshotChange[],
   files: readonly number[],
@@ -18,7 +18,10 @@ export function withFiles(
   )
 }
 
-/** Why the client gives up, such as `inserted_into_table met dropped_table`; undefined if it does not. */
+/**
+ * Returns why the client aborts, such as `inserted_into_table met dropped_table`, or undefined if
+ * it can retry.
+ */
 export function conflictOf(
   mine: readonly SnapshotChange[],
   theirs: readonly SnapshotChange[],

@@ -17,10 +17,13 @@ import { ducklakeWriter } from './writer.js'
 const WRITERS = 3
 const COMMITS = 9
 
-/** Sessions that read the whole catalog at the end, each on a node of its own. */
+/** The number of sessions that read the whole catalog at the end, each on a different node. */
 const READERS = 3
 
-/** The DuckLake extension waits 100 ms before a retry. A few writers wait less to save time; many would only lose races. */
+/**
+ * The DuckLake extension waits 100 ms before a retry. With few writers, a shorter wait saves time.
+ * With many, it would only cause more lost races.
+ */
 function pace(writers: number) {
   if (writers <= FEW) return { waitMs: 10 }
   return { waitMs: 100, thinkMs: THINK_MS_PER_WRITER * writers }
@@ -29,7 +32,10 @@ function pace(writers: number) {
 const FEW = 4
 const THINK_MS_PER_WRITER = 40
 
-/** With many writers, which take longer, it reads less often, and sends the additional queries in their place. */
+/**
+ * The session that polls the catalog during the writes. With many writers it polls less often, and
+ * sends the extra reads on their behalf.
+ */
 const WATCHER = 'v1'
 
 function watching(writers: number) {
@@ -62,11 +68,14 @@ export const ducklakeWriters = defineWorkload({
 
 interface Lake {
   readonly spec: DuckLakeVersion
-  /** One of the writers migrates it to 1.1 while the others commit. */
+  /** One writer migrates the lake to 1.1 while the others commit. */
   readonly migrates: boolean
 }
 
-/** A lake of each version, and one that is migrated, in turn by the seed; of 1.1 both if the user has set that version. */
+/**
+ * The seed selects a 1.0 lake, a 1.1 lake, or a migrated one. If the user set version 1.1, both of
+ * the latter qualify.
+ */
 function lakeOf(seed: number, version: DuckLakeVersion | undefined): Lake {
   const all: readonly Lake[] = [
     { spec: '1.0', migrates: false },
@@ -87,7 +96,7 @@ interface Recipe extends Lake {
   readonly waits: boolean
 }
 
-/** The first writer migrates the lake by its second operation, when the others have begun and not ended. */
+/** The first writer migrates the lake in its second operation, while the others are active. */
 const MIGRATES_AT = 2
 
 function planOf({ seed, writers, commits, reads, waits, spec, migrates }: Recipe): Plan {

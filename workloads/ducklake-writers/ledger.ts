@@ -2,10 +2,13 @@ import type { Catalog } from '../ducklake-metadata/catalog/catalog.js'
 import { createdCatalog } from '../ducklake-metadata/catalog/creation.js'
 import type { CreatedTables } from '../ducklake-metadata/postgres/changes.js'
 
-/** The number of catalogs that are kept. A correct endpoint shows no older one to anybody. */
+/** The number of catalog versions to keep. A correct endpoint never returns an older one. */
 const REMEMBERED_MAX = 256
 
-/** A writer adds the catalog that it intends before it sends COMMIT, so whoever reads a snapshot finds its catalog here. */
+/**
+ * The catalog versions that all clients share. A writer adds its intended catalog before it sends
+ * COMMIT, so any client that reads the snapshot finds it here.
+ */
 export class Ledger {
   private readonly catalogs = new Map<string, Catalog>()
   private readonly tables = new WeakMap<Catalog, CreatedTables>()
@@ -38,14 +41,17 @@ export class Ledger {
   }
 }
 
-/** The version of DuckLake's format as an argument of a program: 1 or 1.1. */
+/** The DuckLake format version as a program argument: 1 or 1.1. */
 export const OLD_LAKE = 1
 export const NEW_LAKE = 1.1
 
 const oldLake = (): Ledger => new Ledger(createdCatalog({ spec: '1.0', encrypted: false }))
 const newLake = (): Ledger => new Ledger(createdCatalog({ spec: '1.1', encrypted: false }))
 
-/** All clients of a run share the ledger that this creates for a lake of their version. */
+/**
+ * Returns the ledger factory for a lake version. Pass it to `share`, so that all clients get the
+ * same ledger.
+ */
 export function ledgerOf(lake: number): () => Ledger {
   return lake >= NEW_LAKE ? newLake : oldLake
 }

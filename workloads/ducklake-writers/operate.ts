@@ -30,7 +30,7 @@ import {
 
 const TABLE = 'ducklake_snapshot_changes'
 
-/** By this unique key the commit can be found later, whatever was the answer to its COMMIT. */
+/** Stores a unique key in the commit, so that it can be found later whatever its COMMIT returned. */
 function signed(made: Commit, key: string): Commit {
   const rows = rowsOf(made.after, TABLE)
   const last = rows.at(-1)
@@ -52,7 +52,7 @@ export interface LakeWriterState {
   readonly dice: Dice
   readonly tablesMax: number
   readonly reads: number
-  /** The endpoint makes writers wait for each other. */
+  /** Whether the endpoint makes writers block each other. */
   readonly waits: boolean
   seen: number
 }
@@ -61,9 +61,9 @@ export interface PendingOperation {
   readonly key: string
   /** UUIDs and paths are derived from this number. */
   readonly number: number
-  /** It migrates the lake to 1.1, if that is still to be done. */
+  /** The operation migrates the lake to 1.1, unless that has already happened. */
   readonly migrates: boolean
-  /** What the first attempt read and wanted to change. Retries check the commits of others against it. */
+  /** What the first attempt read and tried to change. Retries check other clients' commits against it. */
   first?: First
 }
 
@@ -77,13 +77,16 @@ interface First {
 export type CommitResult =
   /** `warning` is the endpoint's warning that the commit may be lost. A DuckLake client never sees it. */
   | { readonly kind: 'committed'; readonly warning?: string }
-  /** COMMIT had no answer, or an error that leaves open whether it succeeded. */
+  /** COMMIT got no response, or an error after which it may still have succeeded. */
   | { readonly kind: 'unknown'; readonly position: number; readonly message: string }
   | { readonly kind: 'failed'; readonly at: string; readonly message: string; reply: Reply }
   /** The client itself stopped, for example because of a conflict. */
   | { readonly kind: 'given-up'; readonly because: string; readonly isLost?: boolean }
 
-/** Section 4 of the protocol. A retry first reads what others have committed, and gives up if that conflicts. */
+/**
+ * One commit attempt. A retry first reads what other clients have committed, and aborts if that
+ * conflicts.
+ */
 export function* attempt(
   writer: LakeWriterState,
   goal: PendingOperation,
@@ -152,8 +155,10 @@ function operationFor(
 }
 
 /**
- * In PostgreSQL, writers that wait for an ALTER and for the next snapshot id could block each other. Every writer first reads
- * the table that is altered here, so this waits for all of them. READ COMMITTED then shows what they have committed.
+ * Begins a transaction that excludes all other writers. In PostgreSQL, one writer waiting for an
+ * ALTER and another waiting for the next snapshot id could deadlock. Every writer first reads the
+ * table that is altered here, so this ALTER waits for all of them. READ COMMITTED then shows their
+ * commits.
  */
 function* beginAlone(): ClientRoutine<void> {
   yield* must('BEGIN TRANSACTION')
@@ -162,17 +167,20 @@ function* beginAlone(): ClientRoutine<void> {
   })
 }
 
-/** To the client a commit with a warning is committed. To the oracles its end is unknown. */
+/** The client treats a commit with a warning as committed, but the oracles treat its outcome as unknown. */
 function endOf({ warning }: Extract<CommitResult, { kind: 'committed' }>): AttemptEnd {
   return warning === undefined ? 'committed' : 'unknown'
 }
 
-/** Reads what others have committed since the first attempt. Returns the reason if this client gives up over it. */
+/**
+ * Reads what other clients have committed since the first attempt. Returns the reason if this
+ * client must abort.
+ */
 function* conflict(
   writer: LakeWriterState,
   { position, base, changes }: First,
 ): ClientRoutine<string | undefined> {
-  // The column has the changes of several snapshots, in no determined order.
+  // The column concatenates the changes of several snapshots in any order.
   const rows = yield* ask(retryQuery(base.spec, position, 1), [{ index: CHANGES, rule: 'bag' }])
   yield* sees(writer, numberIn(rows, 0))
   const theirs = readChanges(rows[0]?.[CHANGES] ?? '', base)
@@ -192,7 +200,7 @@ const NOT_KNOWN = 'the snapshot that it was shown is not known'
 
 function* readPosition(writer: LakeWriterState, read: ClientQuery): ClientRoutine<number> {
   const rows = yield* ask(read)
-  // The client takes several newest snapshots for a corrupt catalog, and does not retry.
+  // The client treats several newest snapshots as a corrupt catalog, and does not retry.
   if (rows.length > 1) throw new Failed(CORRUPT)
   return yield* sees(writer, numberIn(rows, 0))
 }
@@ -236,7 +244,7 @@ function isCommitted(reply: Reply): boolean {
   return isDone(reply) && last?.kind === 'done' && (last.tag ?? 'COMMIT') === 'COMMIT'
 }
 
-/** SQLSTATEs after which a COMMIT may have succeeded all the same. */
+/** SQLSTATEs after which a COMMIT may still have succeeded. */
 const OPEN_STATES = /^(08...|57P..|XX...|40003|57014)$/
 
 function mayHaveHappened({ outcomes, status }: Reply): boolean {

@@ -31,15 +31,18 @@ import {
 } from './talk.js'
 
 const READER_DEFAULTS = {
-  /** How often it looks for the newest commit before it reads what is there. */
+  /** The maximum number of polls for the newest commit. After that, the reader reads whatever is visible. */
   tries: 100,
   waitMs: 50,
-  /** Reads everything once more outside of a transaction, which some clusters answer on another node. */
+  /** Also read everything outside a transaction, which some clusters route to another node. */
   apart: false,
   lake: OLD_LAKE,
 }
 
-/** Reads the whole catalog once its node shows every acknowledged commit: the order of commits, and the rows of every table. */
+/**
+ * Waits until its node shows every acknowledged commit, and then reads the commit order and the
+ * rows of every table.
+ */
 export const ducklakeReader = defineProgram({
   name: 'ducklake-reader',
   summary: 'Reads every row of a catalog once the writers have ended.',
@@ -76,7 +79,10 @@ function* lookOnce(ledger: Ledger, isLast: boolean): ClientRoutine<boolean> {
   return isWhole
 }
 
-/** Without a transaction the rows may belong to no single snapshot, and then none is noted. */
+/**
+ * Reads everything without a transaction. If the snapshot changes meanwhile, no read position is
+ * recorded.
+ */
 function* lookApart(ledger: Ledger): ClientRoutine<void> {
   const before = numberIn(yield* ask(latestSnapshot), 0)
   const commits = (yield* ask(allCommits)).map(committed)
@@ -135,7 +141,7 @@ function allRows(table: string): ClientQuery {
 
 const WATCHER_DEFAULTS = {
   seed: 0,
-  /** It ends when this many writers have ended. */
+  /** The watcher stops once this many writers have finished. */
   writers: 1,
   waitMs: 100,
   /** The number of additional queries in every second read. */
@@ -144,7 +150,7 @@ const WATCHER_DEFAULTS = {
   lake: OLD_LAKE,
 }
 
-/** It must never see an older snapshot after a newer one. */
+/** Polls the catalog during the writes. It must never see an older snapshot after a newer one. */
 export const ducklakeWatcher = defineProgram({
   name: 'ducklake-watcher',
   summary: 'Reads a catalog again and again for as long as others write.',

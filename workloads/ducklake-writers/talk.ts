@@ -25,7 +25,7 @@ export function* say(sql: string, more: Partial<Statement> = {}): ClientRoutine<
   }
 }
 
-/** Sends a query and returns its rows. Any other answer is thrown, and ends the attempt. */
+/** Sends a query and returns its rows. Any other outcome throws, which ends the attempt. */
 export function* ask(
   { sql, compare, params = [] }: ClientQuery,
   columns?: Columns,
@@ -65,7 +65,10 @@ export function* reopen(): ClientRoutine<void> {
   yield { kind: 'reopen' }
 }
 
-/** Ends an attempt from any depth. Whoever begins an attempt catches it, so it never leaves the client. */
+/**
+ * Aborts an attempt from any depth. The code that began the attempt catches it, so it never escapes
+ * the client.
+ */
 export class Failed extends Error {
   override readonly name = 'Failed'
   constructor(readonly reply: Reply) {
@@ -73,7 +76,7 @@ export class Failed extends Error {
   }
 }
 
-/** Reads in an attempt that commits nothing. Where it fails, the report has the reason, unless there will be another try. */
+/** Runs reads as a read-only attempt. A failure's reason is reported only on the last try. */
 export function* looks(reading: ClientRoutine<unknown>, isLast = true): ClientRoutine<void> {
   yield* note({ kind: 'begin', attempt: 0 })
   try {

@@ -23,34 +23,40 @@ const DEFAULTS = {
   seed: 0,
   commits: 8,
   attempts: 10,
-  /** The setting ducklake_retry_wait_ms. A plan with few writers passes less, so that a run takes less time. */
+  /** The ducklake_retry_wait_ms setting. Plans with few writers lower it to save time. */
   waitMs: 100,
   backoff: 1.5,
-  /** The longest pause before an operation. It grows after many attempts, because many writers would only lose races. */
+  /**
+   * The longest pause before an operation. It is scaled up after operations that needed many
+   * attempts, to reduce contention.
+   */
   thinkMs: 0,
   tables: 8,
   reads: 1,
   lake: OLD_LAKE,
-  /** Which of its operations is to migrate the lake from 1.0 to 1.1; 0 for none. */
+  /** The number of the operation that migrates the lake from 1.0 to 1.1, or 0 for none. */
   migratesAt: 0,
-  /** The endpoint makes writers wait for each other, so the migration first waits for all others. */
+  /** The endpoint makes writers block each other, so the migration first waits for all others. */
   waits: false,
 }
 
 type WriterArgs = typeof DEFAULTS
 
-/** A writer ends after this many operations for each commit that it should make, because some operations are given up. */
+/** The operation budget per requested commit. It exceeds 1 because some operations abort. */
 const OPERATIONS_PER_COMMIT_MAX = 5
 const OPERATIONS_MIN = 20
 
-/** A writer ends after this many operations in a row that came to nothing: see isUnanswered. */
+/** A writer stops after this many consecutive operations without a usable result: see isUnanswered. */
 const UNANSWERED_MAX = 10
 
-/** After an operation with more attempts than this, the writer doubles its pause, up to PATIENCE_MAX times `thinkMs`. */
+/**
+ * After an operation with more attempts than this, the writer doubles its pause, up to
+ * PAUSE_FACTOR_MAX times `thinkMs`.
+ */
 const ATTEMPTS_FEW = 2
 const PATIENCE_MAX = 16
 
-/** Each writer numbers its operations in a range of its own. */
+/** Each writer numbers its operations in a separate range. */
 const NUMBERS_PER_WRITER = 1_000_000
 
 export const ducklakeWriter = defineProgram({
@@ -95,7 +101,7 @@ function* commitAll(
     }
     yield* wait((patience * args.thinkMs * writer.dice.below(1001)) / 1000)
     const { ending, attempts } = yield* operate(writer, goal, args)
-    // The pause shrinks as fast as it grows: a writer that makes the last commits alone need not wait for anybody.
+    // The pause shrinks as fast as it grows, so that the last remaining writer does not wait needlessly.
     patience =
       attempts > ATTEMPTS_FEW ? Math.min(patience * 2, PATIENCE_MAX) : Math.max(patience / 2, 1)
     if (ending.kind === 'committed') committed += 1
@@ -108,7 +114,7 @@ function* commitAll(
   yield* fact('client-ended', `${operationsMax} operations were not enough`)
 }
 
-/** COMMIT had no answer, the error is none that a client retries, or the catalog is unknown. */
+/** Whether COMMIT got no response, the error is not retryable, or the catalog is unknown. */
 function isUnanswered(ending: CommitResult): boolean {
   if (ending.kind === 'unknown') return true
   if (ending.kind === 'given-up') return ending.isLost === true
@@ -138,7 +144,7 @@ function* operate(
   }
 }
 
-/** Counts how an attempt ended. Returns the reason if the client gives up. */
+/** Records how an attempt ended. Returns the reason if the client aborts. */
 function* lookAt(ending: CommitResult, isLast: boolean): ClientRoutine<string | undefined> {
   switch (ending.kind) {
     case 'committed':

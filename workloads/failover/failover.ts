@@ -7,14 +7,17 @@ import { writeBursts } from '../write-bursts/write-bursts.js'
 import { faults } from './faults.js'
 import { type FaultSchedule, SCHEDULES, type WritesBetween } from './schedules.js'
 
-/** Whose clients go on during the faults. A commit to a lake is some fifty statements. */
+/**
+ * The workloads whose clients keep writing during the faults. A DuckLake commit has about fifty
+ * statements, so fewer are needed.
+ */
 const WRITERS: readonly (readonly [Workload, WritesBetween])[] = [
   [writeBursts, { before: 200, between: 20 }],
   [transactions, { before: 50, between: 10 }],
   [ducklakeWriters, { before: 6, between: 3 }],
 ]
 
-/** The clients of other workloads, while nodes or connections fail. */
+/** Runs the clients of other workloads while nodes or connections fail. */
 export const failover = defineWorkload({
   name: 'failover',
   summary: 'Nodes and connections fail while clients write, and no acknowledged write is lost.',
@@ -47,7 +50,7 @@ export const failover = defineWorkload({
 })
 
 function withFaults(plan: Plan, args: WritesBetween & { readonly schedule: string }): Plan {
-  // The faults end the storm, not the clock.
+  // The fault schedule ends the storm, so the clock client is removed.
   const clients = (plan.clients ?? []).filter(({ program }) => program !== stormClock.name)
   const client = { session: 'f1', program: faults.name, args, at: clients[0]?.at ?? 0 }
   return {

@@ -10,9 +10,9 @@ import { type FaultSchedule, SCHEDULES } from './schedules.js'
 
 const DEFAULTS = {
   schedule: 'kill-leader',
-  /** The first fault comes when so many writes are acknowledged, ... */
+  /** The number of acknowledged writes before the first fault. */
   before: 200,
-  /** ... and the next one, or the repair, after so many more. */
+  /** The number of further writes before each later fault or repair. */
   between: 20,
 }
 
@@ -35,7 +35,7 @@ export const faults = defineProgram({
     const storm = share(newStorm)
     storm.isHeld = true
     try {
-      // So that the report knows who led before the first fault.
+      // This records the leader before the first fault, for the report.
       yield { kind: 'nodes' }
       yield* schedule.run(writes)
     } finally {

@@ -1,23 +1,23 @@
 import type { FaultAction, NodeAction, Reply } from '../../src/building-blocks.js'
 import { type ClientRoutine, isDone, wait } from '../attach-storm/at-once/talk.js'
 
-/** What happens to a cluster while clients write. It ends with all nodes up again. */
+/** A sequence of faults to inject while clients write. It ends with all nodes up again. */
 export interface FaultSchedule {
-  /** What must be possible with the nodes. */
+  /** The node actions that the schedule requires. */
   readonly needs: readonly NodeAction[]
-  /** Whether it chooses a follower, or waits for one to take over. */
+  /** Whether the schedule targets a follower, or waits for one to take over. */
   readonly needsFollower?: boolean
   readonly run: (writes: WritesBetween) => ClientRoutine<void>
 }
 
-/** How many writes must be acknowledged before the first fault, and before whatever follows. */
+/** The number of writes to acknowledge before the first fault, and before each later action. */
 export interface WritesBetween {
   readonly before: number
   readonly between: number
 }
 
 const LOOK_EVERY_MS = 100
-/** An election that takes longer than this many looks is taken for none. */
+/** The maximum number of polls while waiting for a new leader. */
 const LOOKS_MAX = 600
 
 interface NodeInCluster {
@@ -93,7 +93,10 @@ function onSome(fault: FaultAction, choose: Choose): FaultSchedule {
   }
 }
 
-/** Each chosen node in its turn gets the actions, with writes between them, and is repaired before the next. */
+/**
+ * Applies the actions to one chosen node at a time, with writes in between, and repairs each node
+ * before the next.
+ */
 function rolling(actions: readonly NodeAction[], choose?: Choose): FaultSchedule {
   return {
     needs: actions,
@@ -113,7 +116,7 @@ function rolling(actions: readonly NodeAction[], choose?: Choose): FaultSchedule
   }
 }
 
-/** Waits until so many more writes are acknowledged. Where that does not come, the schedule goes on all the same. */
+/** Waits until `count` more writes are acknowledged. The schedule continues even if they never are. */
 function* written(count: number): ClientRoutine<void> {
   yield { kind: 'until', writes: 'acknowledged', count }
 }
@@ -122,9 +125,12 @@ function* act(action: NodeAction, node: string): ClientRoutine<boolean> {
   return isDone(yield { kind: 'act', action, node })
 }
 
-/** A node that answers nothing keeps its clients waiting, so they are cut off once another one leads. */
+/**
+ * Injects a fault into the leader. An unresponsive node keeps its clients waiting, so their
+ * connections are cut once there is a new leader.
+ */
 function* leaderFails(fault: FaultAction, between: number): ClientRoutine<void> {
-  // Where no node leads, the action fails and says so.
+  // If there is no leader, the action fails and reports that.
   const before = leaderOf(yield* nodesNow()) ?? 'leader'
   yield { kind: 'until', writes: 'sent', count: 1 }
   if (!(yield* act(fault, before))) return

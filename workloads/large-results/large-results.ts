@@ -15,7 +15,7 @@ import { newPlan, ONE_ROW, ORDERED, type PlanState } from '../plan-state.js'
 
 type Reading = Pick<Statement, 'delivery' | 'wire'> & { readonly feature: string }
 
-/** Sizes of pages that clients ask for; each is smaller than most results. */
+/** Typical client fetch sizes. Each is smaller than most results. */
 const PAGES = [50, 100, 1000, 1024]
 
 function drawReading({ context }: PlanState, dice: Dice): Reading {
@@ -39,7 +39,10 @@ function drawReading({ context }: PlanState, dice: Dice): Reading {
   }
 }
 
-/** Sizes at which servers end a page, a vector or a counter. Each is tried with one less and one more. */
+/**
+ * Row counts at which servers reach the end of a page, a vector or a counter. Each is also tried
+ * with one less and one more.
+ */
 const ROW_COUNTS = [100, 1000, 1024, 2048, 4096, 10_000]
 const ROWS_MOST = 65_536
 const COLUMN_COUNTS = [255, 256, 257, 500, 1000, 1600]
@@ -48,7 +51,10 @@ function around(size: number, dice: Dice): number {
   return size - 1 + dice.below(3)
 }
 
-/** Sends a query in some ways. The server makes the rows, so that the text of the case stays short. */
+/**
+ * Sends a query in several protocol modes. The server generates the rows, so that the case file
+ * stays short.
+ */
 function read(
   world: PlanState,
   dice: Dice,
@@ -77,13 +83,13 @@ function manyRows(world: PlanState, dice: Dice): void {
   read(world, dice, { sql, ways: 1 + dice.below(3), compare: ORDERED })
 }
 
-/** Read in one way only, because the answers of all steps are in memory until they are compared. */
+/** Reads the largest result in one mode only, because all results stay in memory until they are compared. */
 function mostRows(world: PlanState, dice: Dice): void {
   reach(world, `rows-${ROWS_MOST}`)
   read(world, dice, { sql: rowsQuery(around(ROWS_MOST, dice)), ways: 1, compare: ORDERED })
 }
 
-/** A few rows of hundreds of columns. PostgreSQL allows 1 664. */
+/** A few rows with hundreds of columns. PostgreSQL allows 1,664. */
 function wideRow(world: PlanState, dice: Dice): void {
   reach(world, 'wide-row')
   const count = dice.pick(COLUMN_COUNTS)
@@ -92,7 +98,7 @@ function wideRow(world: PlanState, dice: Dice): void {
   read(world, dice, { sql: `SELECT i, ${items.join(', ')} ${from}`, ways: 1, compare: ORDERED })
 }
 
-/** Cells of 64 KiB, which no client calls large. */
+/** Cells of 64 KiB, a size that every client should handle. */
 function longCells(world: PlanState, dice: Dice): void {
   reach(world, 'cells-64-kib')
   cellsAround(world, dice, 65_536)
@@ -105,7 +111,7 @@ function longestCells(world: PlanState, dice: Dice): void {
 
 const PATTERN = '0123456789'
 
-/** A row with a cell of this many bytes, one of a byte less and one of a byte more, between short cells. */
+/** Reads a row with cells of `size - 1`, `size` and `size + 1` bytes, between two short cells. */
 function cellsAround(world: PlanState, dice: Dice, size: number): void {
   const cells = [size - 1, size, size + 1].map((length, at) => {
     const times = Math.ceil(length / PATTERN.length)
@@ -115,7 +121,7 @@ function cellsAround(world: PlanState, dice: Dice, size: number): void {
   read(world, dice, { sql, ways: 1, compare: ONE_ROW })
 }
 
-/** Steps kept free for the ways of one more result, and for the large one at the end. */
+/** Steps reserved for one more result in several modes, and for the large result at the end. */
 const CLOSING_STEPS = 4
 
 /** Only the last result is large, so that a cheap difference is found before an expensive one. */

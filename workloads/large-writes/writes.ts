@@ -3,7 +3,7 @@ import type { PlanState } from '../plan-state.js'
 import { readSums, readText, write } from './world.js'
 
 const ROWS = 100_000
-/** DuckDB keeps 122 880 rows in a group. */
+/** Enough to span three DuckDB row groups of 122,880 rows. */
 const ROWS_OF_GROUPS = 260_000
 const GROUP_ENDS = [122_880, 245_760]
 
@@ -83,7 +83,7 @@ export function writeLongText(world: PlanState, dice: Dice): void {
   readText(world, table)
 }
 
-/** Numbers one after the other, so that every part of the text is different. */
+/** Builds a text of consecutive numbers, so that every part of it is distinct. */
 function longText(length: number, dice: Dice): string {
   const parts: string[] = []
   for (let at = 0, next = dice.below(1000); at < length; next += 1) {

@@ -4,7 +4,10 @@ import { anyWay, look, newRow, say } from './world.js'
 
 const CANCEL_AFTER_MS = 50
 
-/** 20 000 steps take about a second. A transaction has fewer: a node that does not get the cancel has to finish them. */
+/**
+ * 20,000 recursion steps take about a second. Inside a transaction the query is shorter, because a
+ * node that misses the cancel has to finish it.
+ */
 const longQuery = (steps: number): string =>
   `WITH RECURSIVE r(n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM r WHERE n < ${steps}) SELECT count(*) AS c FROM r`
 const STEPS = 40_000
@@ -28,7 +31,7 @@ export function cancelRunning(world: PlanState, dice: Dice): void {
   look(world, session)
 }
 
-/** A cancel while nothing runs changes nothing: not the transaction, not the next statement. */
+/** A cancel request for an idle session must affect neither its transaction nor its next statement. */
 export function cancelIdle(world: PlanState, dice: Dice): void {
   if (!world.context.supports('cancel')) return
   const session = anySession(world, dice)

@@ -18,7 +18,7 @@ export function describeSideEffects(world: PlanState, dice: Dice): void {
   look(world, anySession(world, dice))
 }
 
-/** Describe of nextval() draws no value from the sequence, so the INSERT after it gets the first one. */
+/** Describing nextval() must not advance the sequence, so the following INSERT gets the first value. */
 export function describeSequence(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'described-nextval')

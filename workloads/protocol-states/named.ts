@@ -28,7 +28,10 @@ export function namedWithOtherValues(world: PlanState, dice: Dice): void {
   say(world, session, insert, { ...NAMED, params: row(other), expect: 'ok' })
 }
 
-/** The written key is the greatest, so that a plan made from the table's old minimum and maximum does not find it. */
+/**
+ * Reruns a named statement after writes. The written key is a new maximum, so a query plan cached
+ * with the old statistics would miss it.
+ */
 export function namedAfterWrite(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'named-after-write')
@@ -77,7 +80,7 @@ export function namedTooEarly(world: PlanState, dice: Dice): void {
   say(world, session, read, { ...NAMED, expect: 'ok' })
 }
 
-/** Two sessions on one node: drivers count their statements, so both use the same names. */
+/** Uses two sessions on one node. Drivers number their statements, so both sessions use the same names. */
 export function namedInTwoSessions(world: PlanState): void {
   reach(world, 'named-in-two-sessions')
   const reads = ['a', 'c', 'a', 'c'].map((session) => {

@@ -41,7 +41,7 @@ function emptyText(world: PlanState, dice: Dice): void {
   if (inside) say(world, session, 'COMMIT', { expect: 'ok' })
 }
 
-/** Empty statements and comments between others. They have no answer of their own. */
+/** Empty statements and comments between other statements. They produce no result. */
 function emptyBetween(world: PlanState, dice: Dice): void {
   reach(world, 'empty-between')
   const text = dice.pick([
@@ -53,7 +53,7 @@ function emptyBetween(world: PlanState, dice: Dice): void {
   say(world, anySession(world, dice), text, { delivery, expect: 'ok' })
 }
 
-/** Steps kept free for the longest scenario and the last reads. */
+/** Steps reserved for the longest scenario and the final reads. */
 const CLOSING_STEPS = 12
 
 export const protocolStates = defineWorkload({

@@ -7,7 +7,7 @@ interface FailingStatement {
   readonly expect: ErrorClass
 }
 
-/** Errors that abort a transaction: they come when a statement runs or is planned. */
+/** Errors during planning or execution, which abort a transaction. */
 const ABORTING: readonly FailingStatement[] = [
   { sql: "SELECT CASE WHEN k >= 0 THEN 'x' END::INTEGER AS x FROM t", expect: 'conversion' },
   { sql: 'SELECT 32767::SMALLINT + (k * 0 + 1)::SMALLINT AS x FROM t', expect: 'out-of-range' },
@@ -32,7 +32,7 @@ function compiling(dice: Dice): FailingStatement {
   return dice.pick(COMPILING)
 }
 
-/** Any error but one of the parser, which would reject the other statements of the same text, too. */
+/** Draws any error except a parser error, which would also reject the other statements in the same text. */
 function anyFailing(dice: Dice): FailingStatement {
   return dice.pick([...ABORTING, ...COMPILING])
 }
@@ -41,7 +41,10 @@ function unreadable(dice: Dice): FailingStatement {
   return dice.pick(UNREADABLE)
 }
 
-/** A failed transaction refuses every statement, however it is sent. COMMIT ends it like ROLLBACK, without an error. */
+/**
+ * An aborted transaction rejects every statement, in every protocol mode. COMMIT ends it like
+ * ROLLBACK, without an error.
+ */
 export function failedTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   say(world, session, 'BEGIN', { ...anyWay(world, dice), expect: 'ok' })
@@ -59,7 +62,10 @@ export function failedTransaction(world: PlanState, dice: Dice): void {
   look(world, anySession(world, dice))
 }
 
-/** An error before anything ran. Endpoints may abort the transaction or not, but must then behave accordingly. */
+/**
+ * A compile error inside a transaction. The endpoint may or may not abort the transaction, but must
+ * then behave consistently.
+ */
 export function compileError(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'compile-error-in-transaction')
@@ -72,7 +78,7 @@ export function compileError(world: PlanState, dice: Dice): void {
   look(world, anySession(world, dice))
 }
 
-/** Closes the connection in the middle of a transaction. None of its changes may stay. */
+/** Closes the connection in the middle of a transaction. None of its changes may persist. */
 export function leaveTransaction(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   reach(world, 'connection-ends-in-transaction')
@@ -137,7 +143,10 @@ export function transactionInPipeline(world: PlanState, dice: Dice): void {
   look(world, session)
 }
 
-/** The statements before the one that fails are answered, unless the text does not parse. */
+/**
+ * Sends a batch with a failing statement. The statements before it return results, unless the text
+ * does not parse.
+ */
 export function twoStatements(world: PlanState, dice: Dice): void {
   const session = anySession(world, dice)
   const { sql, expect } = dice.chance(1, 4) ? unreadable(dice) : anyFailing(dice)

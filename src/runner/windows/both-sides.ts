@@ -6,9 +6,9 @@ import type { Plan, SessionSpec, Step } from '../../model/plan.js'
 import { hasCrashed, WITHHELD_REASON } from '../../trial/reference-crash.js'
 import { executionOf, type OneSide, type Sides, type TrialSettings } from '../../trial/trial.js'
 
-/** Steps that are sent before the size of the answers is looked at. */
+/** The number of steps sent between checks of the total result size. */
 const STRETCH_STEPS = 100
-/** A window ends early when its answers have more characters than this. */
+/** A window ends early once its results exceed this many characters. */
 const ANSWERS_LENGTH_MAX = 64 * 1024 * 1024
 
 export class BothSides {
@@ -31,7 +31,10 @@ export class BothSides {
     }
   }
 
-  /** May end before the last step where the answers are large. Throws TargetLost and Interrupted. */
+  /**
+   * Runs steps on both sides, and stops early if the results are large. Throws TargetLost and
+   * Interrupted.
+   */
   async run(steps: readonly Step[], sessions: readonly SessionSpec[]): Promise<Evidence> {
     const records: { reference: StepRecord[]; subject: StepRecord[] } = {
       reference: [],
@@ -73,7 +76,7 @@ export class BothSides {
       onReference,
       this.subject.run(plan, executionOf(plan, subject, { ...this.common, profile: undefined })),
     ] as const
-    await Promise.allSettled(running) // So that neither still runs when the first failure is thrown.
+    await Promise.allSettled(running) // Let both sides finish before throwing.
     return [
       ['reference', await running[0]],
       ['subject', await running[1]],
@@ -99,7 +102,10 @@ export class BothSides {
   }
 }
 
-/** The first place from `at` on where no step waits for the one before it. */
+/**
+ * Returns the first index from `at` on where the steps can be split. A `waits` step must stay with
+ * the step before it.
+ */
 export function endOfStretch(steps: readonly Step[], at: number): number {
   let end = at
   for (let step = steps[end]; step?.kind === 'statement' && step.statement.waits; step = steps[end])

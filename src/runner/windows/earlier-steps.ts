@@ -3,7 +3,10 @@ import type { Evidence, History, StepRecord } from '../../model/history.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { isRead } from '../../sql/statement-kind.js'
 
-/** The most steps that are kept of a long replay, and the most characters of their texts. */
+/**
+ * Limits on the history that a long replay keeps: the number of steps, and their total length in
+ * characters.
+ */
 const STEPS_MAX = 2_000
 const LENGTH_MAX = 64 * 1024 * 1024
 
@@ -13,12 +16,15 @@ interface AnsweredStep {
   readonly subject: StepRecord
 }
 
-/** With them a window is the end of an ordinary case: its oracles know what differed before. */
+/**
+ * The state-changing steps of earlier windows. Prepending them makes a window look like the end of
+ * an ordinary case, so that oracles can see earlier differences.
+ */
 export class EarlierSteps {
   private kept: readonly AnsweredStep[] = []
   isCut = false
 
-  /** Adds the steps of a window. `lines` gets the line of each. */
+  /** Adds the steps of a window, and records the source line of each in `lines`. */
   add({ plan, reference, subject }: Evidence, lines: WeakMap<Step, number>): void {
     const added = plan.steps.flatMap((step, index) => {
       const [left, right] = [reference.records[index], subject.records[index]]
@@ -54,7 +60,10 @@ export class EarlierSteps {
     this.kept = this.kept.filter(({ step }, at) => step.session !== session || at <= last)
   }
 
-  /** Without its table no statement can run, so what defines something stays as long as there is room for it. */
+  /**
+   * Drops old steps. Definitions are kept as long as possible, because no statement can run without
+   * its table.
+   */
   private forgetOldest(): void {
     const isDefinition = ({ step }: AnsweredStep) =>
       step.kind === 'statement' && /^\s*(?:create|alter|attach|use|set)\b/i.test(step.statement.sql)
@@ -78,7 +87,7 @@ export function lengthOf(step: Step): number {
   return sql.length + (data?.length ?? 0)
 }
 
-/** A part of a text keeps the whole of it in memory. */
+/** Copies a step's strings, because a substring would keep its whole parent string in memory. */
 function withOwnText(step: Step): Step {
   if (step.kind !== 'statement') return step
   const { statement } = step

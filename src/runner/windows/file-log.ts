@@ -3,12 +3,12 @@ import { FindingsLog } from '../../triage/findings-log.js'
 import type { Finding } from '../../triage/investigate/finding.js'
 import type { WaitingDifference } from '../../triage/queue.js'
 
-/** Writes what is found in a file that is replayed in windows, and counts the statements that show it. */
+/** Logs the findings of a file that is replayed in windows, and counts the statements that reproduce each. */
 export class FileLog extends FindingsLog {
-  /** By the id of a finding: how many statements show it, and the line of the first. */
+  /** For each finding id, the number of statements that reproduce it and the line of the first. */
   readonly shown = new Map<string, { readonly count: number; readonly firstLine: number }>()
   line = 0
-  /** Why the last difference that was looked into proves nothing. */
+  /** Why the mismatch that was triaged last is inconclusive. */
   doubt: string | undefined
 
   readonly lines: WeakMap<Step, number>
@@ -24,7 +24,7 @@ export class FileLog extends FindingsLog {
     this.count(finding.id, 0)
   }
 
-  /** All of them are in one case, so only their number is told, in the end. */
+  /** All occurrences belong to the same case, so only their total is reported, at the end. */
   override again(id: string): void {
     this.count(id, 1)
   }

@@ -31,7 +31,10 @@ import type { FileLog } from './file-log.js'
 import type { Totals } from './totals.js'
 
 const WINDOW_STEPS = 1_000
-/** A window with more characters than this ends early: a dump has a COPY of millions in each of its steps. */
+/**
+ * A window ends early once it exceeds this many characters. In a dump, a single COPY step can have
+ * millions.
+ */
 const WINDOW_LENGTH_MAX = 4 * 1024 * 1024
 const RUN_AGAIN_MAX = 24
 
@@ -51,7 +54,7 @@ export interface WindowsPlace {
   readonly windowSteps?: number
   readonly tell: (progress: WindowsProgress) => void
   readonly remark: (text: string) => void
-  /** Called with each difference of a statement that is no doubt, in the order of the file. */
+  /** Called for each conclusive statement mismatch, in file order. */
   readonly differs?: (difference: WindowDifference) => void
 }
 
@@ -63,8 +66,9 @@ export interface WindowsProgress {
 }
 
 /**
- * Both sides execute a window of steps, the window is judged, its answers are forgotten, and the next one begins.
- * When the run is interrupted, the window that is not judged yet is dropped.
+ * Replays a large file one window of steps at a time: both sides execute the window, the oracles
+ * judge it, and its results are discarded. If the run is interrupted, the current window is dropped
+ * unjudged.
  */
 export async function replayWindows(
   parts: AsyncIterable<StepsPart>,
@@ -99,7 +103,8 @@ export async function replayWindows(
         lines: [...rest.lines, ...lines],
         sources: [...rest.sources, ...sources],
       }
-      // A step that waits for the last one may be the first of the next part.
+      // Hold back the last window, because the next part may begin with a step that `waits` for its
+      // last step.
       for (let end = endOfWindow(rest.steps, windowSteps); end < rest.steps.length; ) {
         await replay(end)
         end = endOfWindow(rest.steps, windowSteps)
@@ -112,7 +117,7 @@ export async function replayWindows(
   }
 }
 
-/** How many of these steps are the next window: as many as an option says, or fewer where they have much data. */
+/** Returns the number of steps in the next window: `windowSteps`, or fewer if they contain a lot of data. */
 function endOfWindow(steps: readonly Step[], windowSteps: number): number {
   let [count, length] = [0, 0]
   for (const step of steps) {
@@ -128,10 +133,10 @@ class LongReplay {
   private readonly findings: Findings
   private readonly earlier = new EarlierSteps()
   private readonly open = new Set<string>()
-  /** Statements that one side does not have, without their values. They are not sent again. */
+  /** The skeletons of statements that one side does not support. Matching statements are skipped. */
   private readonly refused = new Set<string>()
   private runAgain = 0
-  /** Whether a difference was seen after which the sides may have other rows. */
+  /** Whether an earlier mismatch may have left the two sides with different rows. */
   private mayDiffer = false
 
   constructor(
@@ -163,7 +168,7 @@ class LongReplay {
     return sent[evidence.plan.steps.length] ?? steps.length
   }
 
-  /** Compares what is there in the end, unless a finding may be the reason for a difference there. */
+  /** Compares the final states, unless an earlier finding could explain a difference. */
   async end({ sessions }: Pick<StepsPart, 'sessions'>): Promise<void> {
     const { investigation, totals, sides, log, from } = this.place
     const oracles = investigation.oracles.filter(({ readsState }) => readsState === true)
@@ -200,7 +205,7 @@ class LongReplay {
     })
   }
 
-  /** The evidence without the steps that only one side has. What is like them is not sent any more. */
+  /** Drops statements that only one side supports, and skips later ones with the same skeleton. */
   private withoutRefused(window: Evidence): Evidence {
     const { plan } = window
     const steps = plan.steps.filter((step, index) => {
@@ -250,15 +255,16 @@ class LongReplay {
         isOfDoubt ? { kind: 'inconclusive', because, ignored } : verdict,
       )
     }
-    // The oracle stops at a BEGIN that the subject answers as idle, so the steps after it are judged again.
+    // The oracle stops at a BEGIN after which the subject reports idle, so the steps after it are
+    // judged again.
     const idle = found.find(({ mismatch }) => isToldIdle(mismatch, evidence))?.mismatch.stepIndex
     if (idle === undefined) this.earlier.add(window, log.lines)
     else await this.judge(withoutIdle(window, idle - added), idle - added + 1)
   }
 
   /**
-   * Runs a difference again on clean schemas, behind the earlier statements that it may depend on. One that does not
-   * show is reported as it was seen. Gives why a difference proves nothing.
+   * Reruns a mismatch on clean schemas, after the earlier statements that it may depend on. If it
+   * does not reproduce, it is reported unreduced. Returns a reason if the mismatch is inconclusive.
    */
   private async lookInto(one: JudgedMismatch, evidence: Evidence): Promise<string | undefined> {
     const { from, log } = this.place
@@ -298,7 +304,10 @@ class LongReplay {
     return undefined
   }
 
-  /** Runs a plan on clean schemas. If it shows what is looked for, all that it shows is looked into. */
+  /**
+   * Runs a plan on clean schemas. If it reproduces the wanted mismatch, triages all of its
+   * mismatches and returns true.
+   */
   private async showsAgain(
     plan: Plan,
     isWanted: (found: JudgedMismatch) => boolean,
@@ -318,7 +327,10 @@ class LongReplay {
     return this.earlier.isCut ? `${reason}, and others are not known any more` : reason
   }
 
-  /** Such a session gets a new connection on both sides: they would answer everything behind it differently. */
+  /**
+   * Reconnects a session on both sides if it lost its connection or its transaction status
+   * diverged. Otherwise all its later results would differ.
+   */
   private async settleSessions({ plan, reference, subject }: Evidence): Promise<void> {
     const last = new Map<string, readonly [StepRecord, StepRecord | undefined]>()
     for (const [index, record] of reference.records.entries()) {

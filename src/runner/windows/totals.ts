@@ -10,7 +10,7 @@ import {
 
 const REASONS_MAX = 200
 
-/** What is reported of a long replay in the end: sums and reasons, no statement and no answer. */
+/** The summary of a long replay. It holds counts and reasons, but no statements or results. */
 export class Totals {
   private counts: CaseStatementCounts = {
     statements: 0,
@@ -26,7 +26,7 @@ export class Totals {
     return this.counts.statements
   }
 
-  /** Statements that both sides have executed with the same answer. */
+  /** Counts statements that both sides executed with the same result. */
   agreed(count: number): void {
     this.addVerdict('differential', { kind: 'agree', ignored: [] })
     const { statements, executedOnBoth } = this.counts
@@ -43,13 +43,13 @@ export class Totals {
     for (const { because, count } of keptBack(evidence)) this.skip(because, count)
   }
 
-  /** A mismatch counts more than a doubt, and a doubt more than agreement. */
+  /** Keeps each oracle's worst verdict: mismatch, then inconclusive, then agree. */
   addVerdict(oracle: string, verdict: Verdict): void {
     const known = this.verdicts.get(oracle)
     if (!known || RANK[verdict.kind] > RANK[known.kind])
       this.verdicts.set(oracle, { ...verdict, ignored: [] })
     for (const one of verdict.ignored) {
-      // A step of a window has no number that means anything in the file.
+      // Step numbers are relative to a window, so they mean nothing in the file.
       const what = withoutStep(one.what)
       const because = withoutStep(one.because)
       const key = this.ignored.size < REASONS_MAX ? `${what}\n${because}` : ''

@@ -15,26 +15,32 @@ import type { PlaceKind } from './texts.js'
 import { stormWriter } from './writer.js'
 
 const SESSIONS = 20
-/** Numbers of sessions above this belong to other parts. As `--sessions` allows no more, none is used twice. */
+/**
+ * The maximum that `--sessions` allows. The other phases number their sessions above it, so that
+ * all numbers are unique.
+ */
 const SESSIONS_MAX = 500
-/** The storm begins nothing new after this time. */
+/** The storm starts no new work after this time. */
 const STORM_MS = 20_000
 const WRITERS = 2
 const LOOKERS = 3
-/** A session alone does this often what each session of the storm does, before the storm and after it. */
+/** The cycles and commits of the uncontended baseline that runs before and after the storm. */
 const CALM_CYCLES = 4
 const CALM_COMMITS = 4
-/** Before the storm and after it, and for whatever else two or three clients do. */
+/** The time limit for each phase other than the storm. */
 const QUIET_MS = 10_000
-/** After the storm, this number of sessions connects and leaves several times, to see whether anything stays behind. */
+/** After the storm, this many sessions connect and disconnect repeatedly, to reveal leaks. */
 const REPEATED_SESSIONS = 10
 const REPETITIONS = 4
-/** Every fourth session leaves a database behind, so that there is something to list. */
+/** Every fourth session leaves its database attached, so that there is something to list. */
 const KEEPS_EVERY = 4
 /** With more sessions than this, each connects only twice. */
 const FEW = 100
 
-/** When the session with this number comes, of so many, and what it waits for before it comes again. */
+/**
+ * For session `number` out of `sessions`, returns when it first connects and what it waits for
+ * before it reconnects.
+ */
 type LoadShape = (
   number: number,
   sessions: number,
@@ -51,7 +57,10 @@ const SHAPES: Readonly<Record<string, LoadShape>> = {
   'reconnect-all': (_, sessions) => ({ startMs: 0, pauseMs: 0, meets: sessions }),
 }
 
-/** Sessions that come all at once, each with a database of its own. It takes the place of `attach-storm` with `--sessions`. */
+/**
+ * Many concurrent sessions, each with its own database. This replaces `attach-storm` if
+ * `--sessions` is set.
+ */
 export const attachStormAtOnce = defineWorkload({
   name: 'attach-storm',
   summary: 'Up to 500 sessions connect at once, attach databases, use them and leave.',
@@ -87,7 +96,10 @@ export const attachStormConcurrent = defineWorkload({
     }),
 })
 
-/** A step between clients makes them run one after the other. This one leaves no connection that a storm could end. */
+/**
+ * A step that separates client groups so that they run in sequence. It also closes the idle
+ * connection, which a storm could break.
+ */
 export const LEAVE: Step = { kind: 'close', session: 'home' }
 
 type Part = (at: number, asked: Crowd) => readonly ClientSpec[]
@@ -127,7 +139,7 @@ function clock(at: number, args: { readonly sessions: number; readonly timeMs: n
   return { session: `clock${at}`, program: stormClock.name, args, at }
 }
 
-/** What the storm does, by two clients alone: how long it takes when nobody else is there. */
+/** The baseline phase: two clients do the storm's work without contention, to measure normal latency. */
 function calm(number: number): Part {
   return (at, { kind }) => [
     clock(at, { sessions: 2, timeMs: QUIET_MS }),
@@ -146,7 +158,7 @@ function calm(number: number): Part {
   ]
 }
 
-/** A small storm, after which everything must be as before it. */
+/** A small storm, after which all resources must return to their previous levels. */
 function repetition(repeated: number): Part {
   return (at, { sessions, kind }) => {
     const count = Math.min(sessions, REPEATED_SESSIONS)

@@ -3,15 +3,18 @@ import { newStorm } from './storm.js'
 import { type Client, wait } from './talk.js'
 
 const DEFAULTS = {
-  /** The part is over when so many sessions have ended, or after `timeMs`. */
+  /** The phase ends when this many sessions have finished, or after `timeMs`. */
   sessions: 1,
   timeMs: 20_000,
 }
 
-/** A busy process wakes up late each time, so this is not too short. */
+/**
+ * The polling interval. A busy process wakes up late each time, so a short interval would add up to
+ * a large drift.
+ */
 const LOOK_MS = 250
 
-/** Ends a part of a storm in time. It has no connection, and has to be the first client of its part. */
+/** Ends a storm phase on time. It opens no connection, and must be the first client of its phase. */
 export const stormClock = defineProgram({
   name: 'storm-clock',
   summary: 'Ends a part of a storm when its sessions have ended, or when its time is over.',

@@ -12,7 +12,7 @@ import { type Client, type ClientRoutine, connected, wait } from './talk.js'
 
 const DEFAULTS = { schemas: false, files: false }
 
-/** A server needs a moment to end the sessions of clients that have left. */
+/** The time that a server gets to clean up after disconnected clients. */
 const SETTLES_MS = 2_000
 const LOOK_MS = 100
 
@@ -39,7 +39,7 @@ function* gauge(args: typeof DEFAULTS, { share }: ClientCall): Client {
   storm.ended += 1
 }
 
-/** Notes a level, once it is as low as before or does not get there. */
+/** Records a resource level once it has returned to its previous value, or once the wait has timed out. */
 function* measure(
   { what, noise }: Omit<Level, 'texts'>,
   { levels }: Storm,
@@ -57,7 +57,7 @@ function* measure(
   yield { kind: 'note', note: { kind: 'level', what, value, noise } }
 }
 
-/** The answer to the first of the queries that the endpoint knows. */
+/** Returns the result of the first query that the endpoint supports. */
 function* asked({ texts }: Level): ClientRoutine<number | undefined> {
   for (const sql of texts) {
     const value = numberIn(yield { kind: 'send', statement: statement(sql) })

@@ -1,11 +1,11 @@
 import type { PlaceKind } from './texts.js'
 
-/** Something of which there must be as much after many sessions have left as there was before they came. */
+/** A resource that must return to its previous level after many sessions have disconnected. */
 export interface Level {
   readonly what: string
-  /** An increase of up to this much means nothing. */
+  /** An increase of up to this much is ignored. */
   readonly noise: number
-  /** Queries for the number, of which an endpoint may know one, some or none. */
+  /** Alternative queries for the amount. An endpoint may support any or none of them. */
   readonly texts: readonly string[]
 }
 
@@ -49,7 +49,7 @@ export function levelsOf({ schemas }: PlaceKind): readonly Level[] {
   ]
 }
 
-/** By the name that `usage` gives them: what processes use. */
+/** Process resources, keyed by their name in the `usage` reply. */
 export const PROCESS_LEVELS: ReadonlyMap<string, Omit<Level, 'texts'>> = new Map([
   ['handles', { what: 'open files and connections of its processes', noise: 0 }],
   ['memoryBytes', { what: 'memory of its processes', noise: 8 * MEGABYTE }],

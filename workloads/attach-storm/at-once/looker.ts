@@ -11,7 +11,7 @@ import { listText } from './texts.js'
 const DEFAULTS = {
   schemas: false,
   files: false,
-  /** How often it looks, until its node shows the same as those of the other lookers. */
+  /** The maximum number of polls while waiting for all nodes to list the same databases. */
   tries: 50,
   waitMs: 100,
 }

@@ -10,17 +10,20 @@ import { ask, type Client, type ClientRoutine, connected, must, until, wait } fr
 import { type PlaceTexts, placeTexts, whereText } from './texts.js'
 
 const DEFAULTS = {
-  /** Distinguishes the sessions of all parts in names and values. */
+  /** Makes this session's names and values unique across all phases. */
   number: 0,
-  /** How often it connects. */
+  /** The number of times that the session connects. */
   cycles: 1,
   startMs: 0,
   pauseMs: 0,
-  /** Before it connects again, it waits until this many sessions have come as far; 0: for none. */
+  /**
+   * Before reconnecting, wait until this many sessions have finished the same cycle. 0 disables the
+   * barrier.
+   */
   meets: 0,
-  /** Where the endpoint is away, it tries again until its time is over. */
+  /** If the endpoint is unreachable, retry until the phase ends. */
   patient: false,
-  /** It leaves its last database attached. */
+  /** Leave the last database attached. */
   keeps: false,
   schemas: false,
   files: false,
@@ -30,7 +33,7 @@ type SessionArgs = typeof DEFAULTS
 
 const MEETING_MS = 20
 const RETRY_MS = 500
-/** How often a session tries to come back to drop what it has made. */
+/** The maximum number of attempts to reconnect and drop what the session created. */
 const LEAVES_MAX = 5
 /** Both PostgreSQL and DuckDB know these time zones. */
 const ZONES = 12
@@ -87,7 +90,10 @@ function* leave(held: HeldPlace): ClientRoutine<void> {
   if (place) yield* must(place.detach)
 }
 
-/** What stays would be taken for a leak. The next attempt may come to a server of the cluster that is not away. */
+/**
+ * Drops the session's last database, which would otherwise look like a leak. A retry may reach a
+ * node that is still up.
+ */
 function* leaveForGood(held: HeldPlace, isOver: () => boolean): ClientRoutine<void> {
   for (let left = LEAVES_MAX; left > 0 && held.place && !isOver(); left -= 1) {
     yield* connected(() => leave(held))
@@ -95,7 +101,10 @@ function* leaveForGood(held: HeldPlace, isOver: () => boolean): ClientRoutine<vo
   }
 }
 
-/** No session can detach the database that it uses, so the next connection does it. */
+/**
+ * The work of one connection. A session cannot detach the database that it is using, so the next
+ * connection does that.
+ */
 function* visit(args: SessionArgs, cycle: number, { storm, held }: Visited): ClientRoutine<void> {
   const { number } = args
   const place = placeOf(args, cycle)
@@ -116,7 +125,10 @@ function* visit(args: SessionArgs, cycle: number, { storm, held }: Visited): Cli
   if (storm.canDiscard) storm.canDiscard = yield* discard(args)
 }
 
-/** What a pool does before it hands the connection on. False where the endpoint does not know that. */
+/**
+ * Resets the session as a pool does before it reuses a connection. Returns false if the endpoint
+ * does not support DISCARD ALL.
+ */
 function* discard(args: SessionArgs): ClientRoutine<boolean> {
   const { outcomes } = yield { kind: 'send', statement: statement('DISCARD ALL') }
   if (outcomes.every(isSuccess)) yield* ask('discarded session', whereText(args))

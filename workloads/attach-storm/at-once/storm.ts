@@ -1,25 +1,28 @@
 import { type ClientRoutine, connected, wait } from './talk.js'
 
-/** What the clients of a storm share. Its parts run one after the other, each until its clock ends it. */
+/**
+ * The state shared by the clients of a storm. Its phases run in sequence, and each is ended by its
+ * clock client.
+ */
 export interface Storm {
-  /** Set when the time of the running part is over: no client begins anything new. */
+  /** Set when the current phase is over. Clients then start no new work. */
   isOver: boolean
-  /** Faults are on their way, so writers go on until the storm is over. */
+  /** Faults are still pending, so writers continue until the storm is over. */
   isHeld: boolean
   ended: number
-  /** How often sessions have come to a meeting, in all. */
+  /** The total number of arrivals at the reconnect barrier. */
   arrived: number
   connected: number
-  /** Nobody could connect in a whole part, so the parts after it do nothing. */
+  /** No client could connect during a whole phase, so later phases are skipped. */
   isAway: boolean
   canDiscard: boolean
-  /** What each session has read last that waits until all nodes show the same. */
+  /** The latest read of each session that is waiting for all nodes to converge. */
   readonly lists: Map<string, string>
-  /** By resource: how much of it there was when it was measured last. */
+  /** The latest measured amount of each resource. */
   readonly levels: Map<string, number>
 }
 
-/** All clients of a run share the storm that this creates. */
+/** Pass this to `share`, so that all clients of an execution get the same storm. */
 export const newStorm = (): Storm => ({
   isOver: false,
   isHeld: false,
@@ -33,10 +36,10 @@ export const newStorm = (): Storm => ({
 })
 
 const RECONNECT_MS = 100
-/** An endpoint that is started again needs a while. */
+/** Enough retries to outlast an endpoint's restart. */
 const RECONNECTS_MAX = 100
 
-/** Does the work in one connection after another, until it is over. */
+/** Runs `work`, and reconnects to run it again until `isOver` returns true. */
 export function* reconnecting(
   storm: Storm,
   isOver: () => boolean,
@@ -48,7 +51,7 @@ export function* reconnecting(
   }
 }
 
-/** A writer goes on while it has writes left or faults are pending, until the storm is over. */
+/** A writer continues while it has writes left or faults are pending, until the storm is over. */
 export function isBusy({ left, storm }: { readonly left: number; readonly storm: Storm }): boolean {
   return (left > 0 || storm.isHeld) && !storm.isOver
 }

@@ -14,12 +14,12 @@ export function* wait(ms: number): ClientRoutine<void> {
   if (ms > 0) yield { kind: 'wait', ms }
 }
 
-/** Makes one attempt to connect. False where there is no connection; the attempt itself is recorded. */
+/** Makes one connection attempt, which is recorded. Returns false if it fails. */
 export function* open(): ClientRoutine<boolean> {
   return isDone(yield { kind: 'open' })
 }
 
-/** Sends a statement that should succeed. Any other answer is thrown, and ends what the session does. */
+/** Sends a statement that should succeed. A failure throws, which ends the work of this connection. */
 export function* must(what: string | Statement): ClientRoutine<Reply> {
   const sent = typeof what === 'string' ? statement(what, { expect: 'ok' }) : what
   const reply = yield { kind: 'send', statement: sent }
@@ -27,7 +27,7 @@ export function* must(what: string | Statement): ClientRoutine<Reply> {
   return reply
 }
 
-/** Sends a query with a note on what it asks, so that an oracle can judge the answer. */
+/** Sends a query with a note that says what it checks, so that an oracle can judge the result. */
 export function* ask(
   about: string,
   what: string | Statement,
@@ -37,7 +37,7 @@ export function* ask(
   return yield* must(what)
 }
 
-/** Runs something in a connection of its own, which is closed afterwards. False where it was not done to its end. */
+/** Runs `work` in a new connection, and closes it afterwards. Returns false if the work did not complete. */
 export function* connected(work: () => ClientRoutine<unknown>): ClientRoutine<boolean> {
   if (!(yield* open())) return false
   let isWhole = true
@@ -62,7 +62,7 @@ export function isDone({ outcomes }: Reply): boolean {
   return outcomes.every(isSuccess)
 }
 
-/** Ends the work of a connection from any depth. The answer itself is recorded. */
+/** Aborts the work of a connection from any depth. The failed reply is already recorded. */
 class Refused extends Error {
   override readonly name = 'Refused'
 }

@@ -1,4 +1,4 @@
-/** What the sessions of a storm make: databases, or schemas where the endpoint has no ATTACH. */
+/** What the sessions of a storm create: databases, or schemas if the endpoint has no ATTACH. */
 export interface PlaceKind {
   readonly schemas: boolean
   readonly files: boolean
@@ -16,7 +16,7 @@ export interface PlaceTexts {
   readonly detach: string
 }
 
-/** `number` is the only row in the table of the place. */
+/** Builds the SQL for one session's database or schema. Its table has one row, with the value `number`. */
 export function placeTexts(id: string, number: number, { schemas, files }: PlaceKind): PlaceTexts {
   const name = schemas ? `\${schema:${id}}` : `\${db:${id}}`
   const isFile = files && number % FILE_EVERY === 0

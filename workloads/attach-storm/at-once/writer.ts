@@ -4,7 +4,7 @@ import { type Client, type ClientRoutine, connected, must, wait } from './talk.j
 
 const DEFAULTS = {
   number: 0,
-  /** It ends after this many commits, or with the storm. */
+  /** The writer stops after this many commits, or when the storm ends. */
   commits: 1,
   pauseMs: 200,
 }

@@ -16,7 +16,7 @@ export function addFiles(
     readonly columns: readonly MetadataRow[]
     readonly value: number
     readonly fileCount: number
-    /** Columns that differ for files that the client has not written: path and mapping. */
+    /** Column overrides (path and mapping) for files that the client did not write itself. */
     readonly external?: MetadataRow
   },
 ): void {
@@ -90,7 +90,10 @@ export function livePartition(catalog: Catalog, tableId: number) {
   return keys.length > 0 ? { id, keys } : undefined
 }
 
-/** A file in eight has only NULLs in its nullable columns, one in eight a NaN in floating-point columns. */
+/**
+ * Builds a file's statistics for one column. One file in eight has only NULLs in nullable columns,
+ * and one in eight has a NaN in floating-point columns.
+ */
 function statsRow(file: MetadataRow, column: ScalarColumn, value: number): MetadataRow {
   const records = Number(file.record_count)
   const { type } = column

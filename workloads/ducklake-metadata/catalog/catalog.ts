@@ -1,9 +1,12 @@
 import type { DuckLakeVersion } from '../../../src/building-blocks.js'
 import type { MetadataValue } from './value.js'
 
-/** A row is never changed in place but replaced: transactions that write the same row object have a write conflict. */
+/**
+ * A model of a DuckLake catalog. Rows are immutable and compared by identity: transactions that
+ * write the same row object conflict.
+ */
 export interface Catalog {
-  /** The specification that it follows; 1.1 has more columns and renames those of inlined tables. */
+  /** The DuckLake specification version. 1.1 has more columns and renames those of inlined tables. */
   readonly spec: DuckLakeVersion
   readonly snapshotId: number
   readonly schemaVersion: number
@@ -12,7 +15,7 @@ export interface Catalog {
   readonly tables: ReadonlyMap<string, readonly MetadataRow[]>
 }
 
-/** A row by column name. The names are in the order of the columns. */
+/** A row, keyed by column name in column order. */
 export type MetadataRow = Readonly<Record<string, MetadataValue>>
 
 export type RowEffect =
@@ -90,7 +93,10 @@ function apply(tables: Catalog['tables'], effect: RowEffect): readonly MetadataR
   return rows.map((row) => changed.get(row) ?? row)
 }
 
-/** Whether DuckDB fails the second statement at once. After an update and a deletion of one row, both succeed. */
+/**
+ * Whether DuckDB fails the second statement immediately. An update and a delete of the same row
+ * both succeed.
+ */
 export function collide(first: readonly RowEffect[], second: readonly RowEffect[]): boolean {
   return TOUCHES.some((touchedBy) => overlap(first.flatMap(touchedBy), second.flatMap(touchedBy)))
 }

@@ -23,7 +23,10 @@ export const CREATIONS = [
   'created_table_macro',
 ] as const
 
-/** As in `changes_made`. `files` are the data files that a delete touched; `name` is that of a dropped schema. */
+/**
+ * One entry of `changes_made`. `files` lists the data files that a delete touched. For a dropped
+ * schema, `name` is the schema's name.
+ */
 export type SnapshotChange =
   | { readonly kind: 'created_schema'; readonly name: string }
   | {
@@ -47,7 +50,7 @@ export function printChange(change: SnapshotChange): string {
   return `${change.kind}:${quoteIdentifier(change.schema)}.${quoteIdentifier(change.name)}`
 }
 
-/** Changes that end or alter a table. An operation that was planned on the old table is not retried. */
+/** Changes that drop or alter a table. An operation that was planned on the old table is not retried. */
 const RESHAPED = ['dropped_table', 'altered_table'] as const
 
 const ADDED = ['inserted_into_table', 'inlined_insert'] as const
@@ -57,7 +60,10 @@ const COMPACTED = ['merge_adjacent', 'rewrite_delete'] as const
 const INSERT_GIVES_UP = [...RESHAPED, 'deleted_from_table', 'inlined_delete'] as const
 const COMPACTION_GIVES_UP = ['dropped_table', 'deleted_from_table', ...COMPACTED] as const
 
-/** By a change of the client's own: the changes of others to the same id over which it gives up. HOLES are missing here. */
+/**
+ * The client's conflict matrix. For each of its own changes, lists the concurrent changes to the
+ * same id that make it abort instead of retry. See also UNDETECTED_CONFLICTS.
+ */
 const GIVES_UP_ON: Readonly<Record<string, readonly SnapshotChangeKind[]>> = {
   dropped_schema: ['dropped_schema'],
   dropped_table: ['dropped_table'],
@@ -90,7 +96,7 @@ function conflicts(change: SnapshotChange, other: SnapshotChange, spec: DuckLake
   if (change.kind === 'dropped_schema' && isRelation(other))
     return sameName(change.name, other.schema)
   if (!('id' in other) || other.id !== change.id) return false
-  // Two deletes conflict only if they touch the same file, which the client finds out by another query.
+  // Two deletes conflict only if they touch the same file, which the client checks with a separate query.
   if (change.kind === 'deleted_from_table' && other.kind === 'deleted_from_table')
     return change.files.some((file) => other.files.includes(file))
   const since = spec === '1.0' ? undefined : GIVES_UP_SINCE_1_1[change.kind]
@@ -100,7 +106,7 @@ function conflicts(change: SnapshotChange, other: SnapshotChange, spec: DuckLake
 type Named = Exclude<SnapshotChange, { readonly id: number }>
 type Creation = Exclude<Named, { readonly kind: 'created_schema' }>
 
-/** Tables and views share one name space. A macro that others have created does not prevent DROP SCHEMA. */
+/** Tables and views share one namespace. A concurrently created macro does not prevent DROP SCHEMA. */
 function isRelation(change: SnapshotChange): change is Creation {
   return change.kind === 'created_table' || change.kind === 'created_view'
 }
@@ -118,7 +124,10 @@ function conflictsByName(change: Named, other: SnapshotChange): boolean {
   return isSameSpace && sameName(change.schema, other.schema)
 }
 
-/** Changes of the same table that the client retries although they conflict. */
+/**
+ * Gaps in the conflict matrix: changes to the same table that conflict, but that the client retries
+ * anyway.
+ */
 const HOLES: readonly (readonly [
   feature: string,
   change: SnapshotChangeKind[],
@@ -137,7 +146,7 @@ const HOLES: readonly (readonly [
   ['hole-alter-after-insert', ['altered_table'], ['inserted_into_table', 'inlined_insert']],
 ]
 
-/** The gaps of the conflict matrix that a retry has used, as features. */
+/** Returns the feature names of the conflict matrix gaps that a retry passes through. */
 export function holesBetween(
   mine: readonly SnapshotChange[],
   theirs: readonly SnapshotChange[],
@@ -151,7 +160,10 @@ export function holesBetween(
   return HOLES.flatMap(([feature, change, other]) => (meets(change, other) ? [feature] : []))
 }
 
-/** Whether this conflicts depends on the files, which the client finds out by another query. */
+/**
+ * Whether both commits delete from the same table. The client then needs a separate query to see if
+ * they touch the same files.
+ */
 export function bothDelete(
   mine: readonly SnapshotChange[],
   theirs: readonly SnapshotChange[],

@@ -1,14 +1,17 @@
 import type { MetadataRow } from './catalog.js'
 import type { MetadataValue } from './value.js'
 
-/** A scalar column type of DuckLake. `ddl` is its type in the inlined table; `value` gives its n-th value, in rising order. */
+/**
+ * A scalar DuckLake column type. `ddl` is its type in an inlined table, and `value` returns its
+ * n-th value in ascending order.
+ */
 export interface LakeType {
   readonly name: string
   readonly ddl: string
-  /** Ordered as numbers; otherwise as text. */
+  /** Whether values sort numerically instead of as text. */
   readonly numeric: boolean
   readonly hasNan: boolean
-  /** After this many, the values begin again; absent if they never do. */
+  /** The values wrap around after this many. Absent if they never do. */
   readonly period?: number
   /** The client writes no statistics for INTERVAL: both counts are 0. */
   readonly uncounted?: true
@@ -68,7 +71,7 @@ function cast(name: string, ddl: string, spell: (n: number) => string): LakeType
 
 const NOT_FINITE = ['nan', 'inf', '-inf', '-0.0'] as const
 
-/** One value in five of a floating-point column is not finite, or is the negative zero. */
+/** One in five values of a floating-point column is NaN, infinite or negative zero. */
 function floating(name: string, ddl: string): LakeType {
   return {
     ...{ name, ddl, numeric: true, hasNan: true },
@@ -80,12 +83,15 @@ function floating(name: string, ddl: string): LakeType {
   }
 }
 
-/** Bytes with a NUL in the middle. The client escapes every byte that is no plain letter. */
+/** Bytes with a NUL in the middle. The client escapes every byte that is not a plain letter. */
 function bytes(n: number): string {
   return `\\x${String(10 + (n % 90))}\\x00\\xFF`
 }
 
-/** Texts of equal length, so that they sort like their numbers. A JSON number has no leading zero. */
+/**
+ * JSON texts of equal length, so that they sort like their numbers. The offset replaces zero
+ * padding, which JSON does not allow.
+ */
 function object(n: number): string {
   return `{"a":${10_000_000 + n}}`
 }
@@ -137,7 +143,10 @@ export const LAKE_TYPES: readonly LakeType[] = [
 
 const BY_NAME = new Map(LAKE_TYPES.map((type) => [type.name, type]))
 
-/** The type by its name in ducklake_column. Undefined for a nested type, which has no statistics of its own, and for VARIANT. */
+/**
+ * Looks up a type by its name in ducklake_column. Undefined for VARIANT and for nested types, which
+ * have no statistics of their own.
+ */
 export function lakeType(name: string): LakeType | undefined {
   return BY_NAME.get(name)
 }
@@ -149,7 +158,10 @@ export function boundsOf(type: LakeType, n: number, m: number): MetadataRow {
   return { min_value: type.statistic(from), max_value: type.statistic(to) }
 }
 
-/** Unknown after a NaN, and if one of the statistics has values but no bounds. */
+/**
+ * Merges the bounds of several statistics rows. The result is NULL if any row has a NaN, or has
+ * values but no bounds.
+ */
 export function commonBounds(type: LakeType, stats: readonly MetadataRow[]): MetadataRow {
   const filled = stats.filter((row) => row.value_count !== 0)
   const isKnown =

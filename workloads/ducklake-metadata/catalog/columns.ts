@@ -10,7 +10,7 @@ interface ColumnPlan {
   readonly children?: readonly ColumnPlan[]
 }
 
-/** Columns without constraints, as `name type, name type`. */
+/** Parses unconstrained columns from `name type, name type`. */
 function plain(columns: string): readonly ColumnPlan[] {
   return columns.split(', ').map((column) => {
     const [name = '', type = ''] = column.split(' ')
@@ -119,7 +119,7 @@ export function rootScalarsOf(catalog: Catalog, tableId: number): readonly Scala
   return scalarsOf(catalog, tableId).filter(({ row }) => row.parent_column === null)
 }
 
-/** True if rows of the table can be kept in the catalog, which every type but VARIANT allows. */
+/** Whether the table's rows can be inlined in the catalog. Every type except VARIANT allows this. */
 export function isInlinable(columns: readonly MetadataRow[]): boolean {
   return columns.every((row) => row.column_type !== 'variant')
 }

@@ -8,7 +8,7 @@ import { now, tuple, uuid } from './value.js'
 export interface LakeCreation {
   readonly spec: DuckLakeVersion
   readonly encrypted: boolean
-  /** A newer client migrates a lake of version 1.0 to 1.1 after others have written to it. */
+  /** A newer client migrates the lake from version 1.0 to 1.1 after other clients have written to it. */
   readonly isMigratedLater?: boolean
 }
 

@@ -29,10 +29,10 @@ export interface BatchStatement extends Change {
   readonly section: BatchSection
 }
 
-/** A commit under construction. New ids follow those of the snapshot that was read. */
+/** A commit under construction. New ids continue from the counters of the base snapshot. */
 export interface Draft {
   readonly base: Catalog
-  /** The number of the operation. UUIDs and paths are derived from it, so a retry has the same. */
+  /** The operation's number. UUIDs and paths are derived from it, so they stay the same on a retry. */
   readonly operation: number
   readonly snapshotId: number
   /** The specification that the catalog follows after the commit. */
@@ -44,7 +44,10 @@ export interface Draft {
   readonly changes: SnapshotChange[]
 }
 
-/** Gives the commit a new schema version, as every change of a definition does, and the table if its columns or keys change. */
+/**
+ * Increments the schema version, as all DDL does. Pass `tableId` if a table's columns or keys
+ * change, to record the version for that table too.
+ */
 export function alterSchema(draft: Draft, tableId?: number): void {
   draft.schemaVersion = draft.base.schemaVersion + 1
   if (tableId === undefined) return
@@ -52,7 +55,10 @@ export function alterSchema(draft: Draft, tableId?: number): void {
   insert(draft, 'schemaVersions', { ducklake_schema_versions: [row] })
 }
 
-/** Adds an INSERT for each of these tables that gets rows. What a row does not name is NULL, and it begins at this snapshot. */
+/**
+ * Adds an INSERT for each table that has rows in `into`. `begin_snapshot` defaults to this
+ * snapshot, and other omitted columns to NULL.
+ */
 export function insert(
   draft: Draft,
   section: BatchSection,
@@ -61,7 +67,7 @@ export function insert(
   for (const [table, given] of Object.entries(into)) {
     if (given.length === 0) continue
     const rows = given.map((row) => wholeRow(draft, table, row))
-    // The client writes this keyword in lower case where it creates macros.
+    // The client writes this keyword in lowercase when it creates macros.
     const keyword = section === 'macros' ? 'values' : 'VALUES'
     const values = rows.map((row) => tuple(Object.values(row)))
     const sql = `INSERT INTO {M}.${table} ${keyword} ${values.join(', ')}`

@@ -12,7 +12,7 @@ interface SystemColumns {
 
 const PLAIN: SystemColumns = { rowId: 'row_id', begin: 'begin_snapshot', end: 'end_snapshot' }
 
-/** Specification 1.1 gives them a prefix that no user's column may have. */
+/** Specification 1.1 gives the system columns a reserved prefix. */
 const PREFIXED: SystemColumns = {
   rowId: '_ducklake_row_id',
   begin: '_ducklake_begin_snapshot',
@@ -35,7 +35,7 @@ export function newestInlined(catalog: Catalog, tableId: number): string | undef
   return newest && String(newest.table_name)
 }
 
-/** Does nothing for a table whose rows cannot be kept in the catalog. */
+/** Creates and registers a table for inlined rows. Does nothing if the table's rows cannot be inlined. */
 export function addInlinedTable(
   draft: Draft,
   section: BatchSection,
@@ -57,7 +57,10 @@ export function addInlinedTable(
   return table
 }
 
-/** The key of a user's column in the model's rows. It differs from the name, which may be that of a system column. */
+/**
+ * The key of a user column in the model's rows. The column name is not used, because it may clash
+ * with a system column.
+ */
 export function cellKey(column: MetadataRow): string {
   return `column ${Number(column.column_id)}`
 }

@@ -120,7 +120,10 @@ WHERE sv.table_id IS NULL;
 
 const GLOBAL_VERSIONS = '\nDELETE FROM {M}.ducklake_schema_versions WHERE table_id IS NULL;\n'
 
-/** From 0.1 to 1.0 in one transaction. Each text is one query of several statements. */
+/**
+ * The queries that migrate a lake from 0.1 to 1.0 in one transaction. Each may contain several
+ * statements.
+ */
 export const MIGRATIONS: readonly string[] = [
   TO_0_2,
   TO_0_3,
@@ -130,5 +133,5 @@ export const MIGRATIONS: readonly string[] = [
   `\n${version('1.0')}\n`,
 ]
 
-/** The same for a 0.3 lake. */
+/** The queries that migrate a lake from 0.3 to 1.0. */
 export const MIGRATIONS_FROM_0_3: readonly string[] = MIGRATIONS.slice(2)

@@ -11,11 +11,17 @@ interface AddedRowStats {
   readonly scalars: readonly ScalarColumn[]
   readonly dataFiles: readonly MetadataRow[]
   readonly stats: readonly MetadataRow[]
-  /** The rows are in the table's statistics already. A flush adds the size of its files only. */
+  /**
+   * The rows are already counted in the table's statistics, as in a flush, so only the file sizes
+   * are added.
+   */
   readonly areCounted?: boolean
 }
 
-/** Later statistics are absolute values, so two writers that do not see each other would lose an update. */
+/**
+ * Adds new files to a table's statistics. Updates write absolute values, so two writers that do not
+ * see each other would lose an update.
+ */
 export function mergeTableStats(draft: Draft, added: AddedRowStats): void {
   const { tableId, dataFiles, scalars, stats } = added
   const old = oldStats(draft, tableId)
@@ -58,7 +64,10 @@ function oldStats({ base }: Draft, tableId: number) {
   return { table, columns: withIds(rowsOf(base, COLUMN_STATS), 'table_id', [tableId]) }
 }
 
-/** Takes files that others replace out of the statistics of their table. Its bounds still include all rows that are left. */
+/**
+ * Updates a table's statistics for replaced files. The bounds stay unchanged, because they still
+ * cover all remaining rows.
+ */
 export function replaceInStats(
   draft: Draft,
   tableId: number,
@@ -74,7 +83,10 @@ export function replaceInStats(
   updateStats(draft, 'rewrites', { table, columns })
 }
 
-/** Overwrites rows of statistics. A column that was added later has no row, and the client does not insert one. */
+/**
+ * Overwrites statistics rows. A column that was added later has no row, and the client does not
+ * insert one.
+ */
 function updateStats(
   draft: Draft,
   section: BatchSection,
@@ -90,7 +102,7 @@ function updateStats(
     effects: [{ kind: 'update', table: 'ducklake_table_stats', pairs }],
   }
   const rows = made.columns.map((row) => wholeRow(draft, COLUMN_STATS, row))
-  // The client of specification 1.0 updates all columns by one statement, that of 1.1 one after the other.
+  // The 1.0 client updates all columns in one statement. The 1.1 client uses one statement per column.
   const groups = draft.base.spec === '1.0' ? [rows] : rows.map((row) => [row])
   const ofColumns = groups
     .filter(({ length }) => length > 0)

@@ -8,7 +8,7 @@ export type ColumnSpec = readonly [name: string, declaration: string]
 /** The metadata tables of a lake with their columns, in the client's order. */
 export type TableSpecs = readonly (readonly [table: string, columns: readonly ColumnSpec[]])[]
 
-/** `name(column TYPE, ...)` for each table. */
+/** Parses table declarations of the form `name(column TYPE, ...)`. */
 function tablesIn(declared: string): TableSpecs {
   return [...declared.matchAll(/(\w+)\(([^)]+)\)/g)].map(([, table = '', columns = '']) => [
     table,
@@ -118,15 +118,15 @@ export function createText([table, columns]: TableSpecs[number]): string {
   return `CREATE TABLE {M}.${table}(${declared.join(', ')})`
 }
 
-/** What the client writes into a column that a row does not name. */
+/** The value that the client writes for a column that `row` omits. */
 export function usualValue(column: string, row: MetadataRow): MetadataValue {
   if (column === 'row_group_count') return 1
-  // Whether a bound is a value of the column, and not a shortened one. A bound that is unknown is neither.
+  // `*_is_exact` is true if the bound is an actual, untruncated value, and NULL if the bound is unknown.
   const [, bound] = /^(min|max)_is_exact$/.exec(column) ?? []
   return bound !== undefined && typeof row[`${bound}_value`] === 'string' ? true : null
 }
 
-/** The columns that a client reads of the statistics of tables and their columns. */
+/** The columns that a client selects from the table and column statistics. */
 export function tableStatistics(spec: DuckLakeVersion): string {
   const exact = spec === '1.0' ? [] : addedTo('ducklake_table_column_stats').map(([name]) => name)
   return [...STATISTICS, ...exact].join(', ')

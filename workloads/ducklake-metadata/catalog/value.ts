@@ -8,7 +8,7 @@ interface TypedMetadataValue {
   readonly text: string
 }
 
-/** The keywords among the names that this workload gives. */
+/** The SQL keywords that this workload uses as names. */
 const KEYWORDS: ReadonlySet<string> = new Set(['select', 'dec'])
 
 export function optionallyQuoted(name: string): string {
@@ -38,13 +38,13 @@ export function tuple(values: readonly MetadataValue[]): string {
 const FIRST_SNAPSHOT_MS = Date.UTC(2026, 0, 1)
 const SNAPSHOT_GAP_MS = 90_000
 
-/** The time of a snapshot. The plan fixes it, so that both sides store the same. */
+/** A snapshot's timestamp. It is fixed in the plan so that both sides store the same value. */
 export function timeOf(moment: number): string {
   const text = new Date(FIRST_SNAPSHOT_MS + moment * SNAPSHOT_GAP_MS).toISOString()
   return `${text.slice(0, 10)} ${text.slice(11, 19)}.${String(moment % 1_000_000).padStart(6, '0')}+00`
 }
 
-/** The value that stands for the client's NOW(). */
+/** The deterministic replacement for the client's NOW(). */
 export function now(moment: number): TypedMetadataValue {
   return { form: 'literal', type: 'TIMESTAMPTZ', text: timeOf(moment) }
 }

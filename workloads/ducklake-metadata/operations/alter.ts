@@ -97,7 +97,7 @@ function alterColumn(
   }
 }
 
-/** ALTER TABLE ... RENAME COLUMN. The new name contains the column's id, so it is free. */
+/** ALTER TABLE ... RENAME COLUMN. The new name contains the column's id, so it is unique. */
 export const renameColumn = alterColumn('rename-column', ({ row }, value) => ({
   column_name: `r${Number(row.column_id)} "${value % 10}"`,
 }))
@@ -134,7 +134,10 @@ export const dropColumn: OperationMaker = (catalog, { target, value }) => {
 
 const NEW_FIELD = 'c'
 
-/** ADD COLUMN st.c if there is none, else RENAME or with `flag` DROP. The client writes a new field as not nullable. */
+/**
+ * Adds the struct field `c` if it is missing. Otherwise renames it or, with `flag`, drops it. The
+ * client writes a new field as not nullable.
+ */
 export const alterField: OperationMaker = (catalog, { target, flag }) => {
   const structs = liveRows(catalog, 'ducklake_table').flatMap((table) =>
     liveColumns(catalog, Number(table.table_id)).filter((row) => row.column_type === 'struct'),
@@ -159,7 +162,10 @@ export const alterField: OperationMaker = (catalog, { target, flag }) => {
   }))
 }
 
-/** COMMENT ON TABLE, or with `flag` on a column. One in five is IS NULL, which makes a tag without a value. */
+/**
+ * COMMENT ON TABLE or, with `flag`, ON COLUMN. One in five comments is IS NULL, which creates a tag
+ * without a value.
+ */
 export const comment = onTable(({ catalog, tableId, value, flag }) => {
   const column = flag ? choose(liveColumns(catalog, tableId), value) : undefined
   const said = value % 5 === 4 ? null : `comment's ${value}`
@@ -175,7 +181,7 @@ export const comment = onTable(({ catalog, tableId, value, flag }) => {
   }
 })
 
-/** The client's names for what a tag is about. */
+/** The client's column aliases for the keys of a tagged object. */
 const TAGGED: Readonly<Record<string, string>> = {
   object_id: 'tid',
   table_id: 'tid',

@@ -9,10 +9,13 @@ import { choose, lives, type OperationChoices, type OperationMaker, onTable } fr
 import { tag } from './alter.js'
 import { endObjects, macroType } from './drop.js'
 
-/** Names that are hard to quote, to parse in `changes_made` or to compare without case, and harmless ones. */
+/**
+ * Some ordinary names, and some that are hard to quote, to parse in `changes_made` or to compare
+ * case-insensitively.
+ */
 const BASE_NAMES = ['t', 'orders', 'we\'ird "s', 't.a,b', 'Mixed Case', 'sélect:1'] as const
 
-/** A name that is not taken, compared without case: `t`, then `t_1`, `t_2`. */
+/** Returns a name that is unused, ignoring case: `t`, then `t_1`, `t_2`. */
 function freeName(names: readonly string[], n: number): string {
   const taken = new Set(names.map((name) => name.toLowerCase()))
   const base = BASE_NAMES[n % BASE_NAMES.length] ?? 't'
@@ -22,7 +25,7 @@ function freeName(names: readonly string[], n: number): string {
   }
 }
 
-/** The names of the live objects of these kinds in a schema. Tables and views share one name space. */
+/** The names of a schema's live objects of the given kinds. Tables and views share one namespace. */
 function namesIn(catalog: Catalog, schemaId: number, ...kinds: readonly string[]) {
   return kinds.flatMap((kind) =>
     liveRows(catalog, `ducklake_${kind}`)
@@ -31,7 +34,10 @@ function namesIn(catalog: Catalog, schemaId: number, ...kinds: readonly string[]
   )
 }
 
-/** The path that the client gives to a schema or table: its name if that is a harmless path, otherwise its UUID. */
+/**
+ * The path that the client assigns to a schema or table: its name if that is safe in a path,
+ * otherwise its UUID.
+ */
 function pathOf(name: string, id: string): string {
   return /^[a-z0-9_]+$/i.test(name) ? `${name}/` : `${id}/`
 }
@@ -47,7 +53,7 @@ function report(draft: Draft, kind: (typeof CREATIONS)[number], { schemaId, name
   draft.changes.push({ kind, schemaId, schema, name })
 }
 
-/** The schema that a number chooses. The schema `main` is never dropped. */
+/** Picks a live schema. There is always one, because `main` is never dropped. */
 function chooseSchema(catalog: Catalog, target: number): number {
   return Number(choose(liveRows(catalog, 'ducklake_schema'), target)?.schema_id)
 }
@@ -126,7 +132,10 @@ function rename(draft: Draft, kind: 'table' | 'view', row: MetadataRow, place: P
   report(draft, `created_${kind}`, place)
 }
 
-/** After a DROP by another client this would bring the table back without columns, so it checks that the table exists. */
+/**
+ * Renames a table, which must still exist: after a concurrent DROP, the rename would bring it back
+ * without columns.
+ */
 export const renameTable = onTable(({ catalog, table, value }) => {
   const schemaId = Number(table.schema_id)
   const name = freeName(namesIn(catalog, schemaId, 'table', 'view'), value)
@@ -136,7 +145,7 @@ export const renameTable = onTable(({ catalog, table, value }) => {
   }
 })
 
-/** CREATE VIEW, or with `flag` CREATE OR REPLACE VIEW where there is one. */
+/** CREATE VIEW or, with `flag` and an existing view, CREATE OR REPLACE VIEW. */
 export const createView: OperationMaker = (catalog, { target, value, flag }) => {
   const old = flag ? choose(liveRows(catalog, 'ducklake_view'), target) : undefined
   const schemaId = old ? Number(old.schema_id) : chooseSchema(catalog, target)
@@ -163,7 +172,7 @@ export const createView: OperationMaker = (catalog, { target, value, flag }) => 
   }
 }
 
-/** ALTER VIEW ... RENAME TO, or with `flag` COMMENT ON VIEW or, since 1.1, on one of its columns. */
+/** ALTER VIEW ... RENAME TO or, with `flag`, a comment on the view or (since 1.1) on one of its columns. */
 export const alterView: OperationMaker = (catalog, { target, value, flag }) => {
   const view = choose(liveRows(catalog, 'ducklake_view'), target)
   if (!view) return undefined
@@ -203,7 +212,7 @@ const FORMS: readonly (readonly Implementation[])[] = [
   [{ sql: TABLE_SQL, type: 'table', parameters: ['a'] }],
 ]
 
-/** CREATE MACRO, or with `flag` CREATE OR REPLACE MACRO where there is one. */
+/** CREATE MACRO or, with `flag` and an existing macro, CREATE OR REPLACE MACRO. */
 export const createMacro: OperationMaker = (catalog, { target, value, flag }) => {
   const old = flag ? choose(liveRows(catalog, 'ducklake_macro'), target) : undefined
   const schemaId = old ? Number(old.schema_id) : chooseSchema(catalog, target)

@@ -28,7 +28,10 @@ export const insertFiles = onTable(({ catalog, tableId, value, flag }) => {
   }
 })
 
-/** DELETE of some rows of one data file, or of every file of its table. With `flag` an UPDATE, which also writes a data file. */
+/**
+ * Deletes some rows from one data file, or from every file of its table. With `flag` it is an
+ * UPDATE, which also writes a data file.
+ */
 export const deletePartial: OperationMaker = (catalog, { target, value, flag }) => {
   const canLose = (one: MetadataRow) => leftIn(catalog, one) > 0
   const file = choose(liveRows(catalog, 'ducklake_data_file').filter(canLose), target)
@@ -57,7 +60,7 @@ export const deletePartial: OperationMaker = (catalog, { target, value, flag }) 
   }
 }
 
-/** DELETE of all rows of a data file, or with `flag` of a table. The delete files stay live. */
+/** Deletes all rows of a data file or, with `flag`, of a table. The delete files stay live. */
 export const deleteWhole: OperationMaker = (catalog, { target, flag }) => {
   const file = choose(liveRows(catalog, 'ducklake_data_file'), target)
   if (!file) return undefined
@@ -75,7 +78,10 @@ export const deleteWhole: OperationMaker = (catalog, { target, flag }) => {
   }
 }
 
-/** DELETE of one row of a data file, or with `flag` of two. The deletion is kept in the catalog, not in a delete file. */
+/**
+ * Deletes one row (two with `flag`) from a data file. The deletion is inlined in the catalog
+ * instead of written to a delete file.
+ */
 export const inlineFileDelete: OperationMaker = (catalog, { target, flag }) => {
   const files = liveRows(catalog, 'ducklake_data_file').filter((one) => leftIn(catalog, one) > 0)
   const file = choose(files, target)
@@ -113,7 +119,10 @@ function addInlinedFileDelete(draft: Draft, file: MetadataRow, wanted: number): 
   insert(draft, 'inlinedDeletes', { [table]: rows })
 }
 
-/** Registers the file of another program by its absolute path. With `flag`, the last column is only in that path. */
+/**
+ * Registers an externally written file by its absolute path. With `flag`, the last column's value
+ * comes only from that path.
+ */
 export const addDataFiles = onTable(({ tableId, value, flag }) => ({
   features: ['add-data-files', ...(flag ? ['map-partition-column'] : [])],
   prelude: (read) => [nameMappings(), tableStats(read, tableId)],

@@ -23,7 +23,10 @@ export function inlinedDeletesOf(catalog: Catalog, file: MetadataRow): readonly 
   return withIds(rows, 'file_id', [file.data_file_id])
 }
 
-/** Perhaps too low: an inlined delete and a delete file may contain the same position. */
+/**
+ * Counts a file's remaining rows. This may be an underestimate, because an inlined delete and a
+ * delete file can cover the same position.
+ */
 export function leftIn(catalog: Catalog, file: MetadataRow): number {
   const old = deleteFileOf(catalog, file)
   const inlined = inlinedDeletesOf(catalog, file).length
@@ -42,10 +45,13 @@ export interface DeletedRows {
 }
 
 const BYTES = 800
-/** Delete files have UUIDs from this number on, so that data files never have the same. */
+/** The first UUID position for delete files, which keeps their UUIDs distinct from those of data files. */
 const DELETE_FILES_FROM = 1000
 
-/** Adds delete files. If a data file has one already, the old row is deleted, and the new one has the same `begin_snapshot`. */
+/**
+ * Adds delete files. If a data file already has one, the old row is deleted and the new one keeps
+ * its `begin_snapshot`.
+ */
 export function writeDeleteFiles(draft: Draft, lost: readonly DeletedRows[]): void {
   const key = 'delete_file_id'
   const live = liveRows(draft.base, 'ducklake_delete_file')

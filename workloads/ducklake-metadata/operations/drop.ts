@@ -4,7 +4,10 @@ import { choose, lives, type OperationMaker } from '../operation.js'
 
 type Dropped = 'table' | 'view' | 'macro'
 
-/** The tables whose rows end with an object, by its id. The client keeps the statistics and the inlined rows of a table. */
+/**
+ * The metadata tables whose rows end when an object is dropped, each with its id column. The client
+ * keeps a table's statistics and inlined rows.
+ */
 const HOLDERS: Readonly<Record<Dropped, readonly (readonly [table: string, column: string])[]>> = {
   table: [
     ['ducklake_table', 'table_id'],

@@ -30,7 +30,10 @@ import { schemaVersion } from '../reads/inlined.js'
 import { probeInlinedDeletes } from '../reads/table-reads.js'
 import { type DeletedRows, deletedFrom, writeDeleteFiles } from './delete-files.js'
 
-/** Of one table or with `flag` of all. The rows keep their snapshots, so the files begin before the commit. */
+/**
+ * Flushes the inlined data of one table or, with `flag`, of all. Rows keep their snapshots, so the
+ * files' `begin_snapshot` precedes the commit.
+ */
 export const flushInlined: OperationMaker = (catalog, { target, flag }) => {
   const full = idsIn(liveRows(catalog, 'ducklake_table'), 'table_id').filter(
     (id) => hasRows(catalog, id) || deletesOf(catalog, id).length > 0,
@@ -64,7 +67,10 @@ function deletesOf(catalog: Catalog, tableId: number): readonly MetadataRow[] {
   return rowsOf(catalog, inlinedDeleteTable(tableId))
 }
 
-/** Takes the flushed rows out of the catalog. The client does so before the commit, and once more in it. */
+/**
+ * Deletes the flushed rows from the catalog. The client does this before the commit, and again as
+ * part of it.
+ */
 function emptied(catalog: Catalog, made: MetadataRow, until = catalog.snapshotId): Change {
   const table = String(made.table_name)
   const sql = `\nDELETE FROM {M}.${table} WHERE ${systemColumns(catalog.spec).begin} <= ${until}\n`
@@ -159,7 +165,10 @@ function statsRow(
   }
 }
 
-/** The delete file that the new file needs from the start, for rows that were deleted in the catalog. */
+/**
+ * The delete file that a flushed file needs right away, for rows that were deleted while they were
+ * inlined.
+ */
 function ownLoss(file: MetadataRow, rows: readonly MetadataRow[]): readonly DeletedRows[] {
   const ends = rows.flatMap((row) => (row.end_snapshot === null ? [] : [Number(row.end_snapshot)]))
   if (ends.length === 0) return []
@@ -173,7 +182,10 @@ function inlinedLoss(catalog: Catalog, file: MetadataRow): DeletedRows {
   return { file, more: begins.length, begin, partialMax }
 }
 
-/** After a flush, without a transaction, the client drops inlined tables that are empty and have a newer version. */
+/**
+ * After a flush, and outside any transaction, the client drops inlined tables that are empty and
+ * have a newer version.
+ */
 function dropSuperseded(catalog: Catalog): readonly ClientQuery[] {
   const all = rowsOf(catalog, 'ducklake_inlined_data_tables')
   const old = all.filter((row) =>

@@ -14,7 +14,10 @@ import { cellOf } from '../catalog/nested.js'
 import { mergeTableStats } from '../catalog/table-stats.js'
 import { choose, lives, type OperationMaker } from '../operation.js'
 
-/** The first one for an old table creates its inlined table. With `flag`, only some columns get values. */
+/**
+ * Inserts inlined rows, and creates the inlined table if it is missing. With `flag`, only some
+ * columns get values.
+ */
 export const inlinedInsert: OperationMaker = (catalog, { target, value, flag }) => {
   const tables = idsIn(liveRows(catalog, 'ducklake_table'), 'table_id').filter((id) =>
     isInlinable(liveColumns(catalog, id)),
@@ -32,7 +35,7 @@ export const inlinedInsert: OperationMaker = (catalog, { target, value, flag }) 
     applies: lives('table', tableId),
     write: (draft) => {
       if (isFirst(draft.base)) alterSchema(draft)
-      // The client skips a file id on purpose, because its caches of statistics have the next file id as key.
+      // The client skips a file id on purpose, because its statistics caches are keyed by the next file id.
       draft.nextFileId++
       writeRows(draft, { tableId, value, some: flag })
       draft.changes.push({ kind: 'inlined_insert', id: tableId })
@@ -62,7 +65,7 @@ function writeRows(draft: Draft, written: { tableId: number; value: number; some
   const given = written.some ? selected(roots, value) : roots
   const rowCount = 1 + (value % 3)
   const scalars = scalarsIn(columns)
-  // They include every inserted value, and the elements of lists.
+  // The bounds cover every inserted value, including list elements.
   const stats = scalars.map(({ row, type }): MetadataRow => {
     const isGiven = given.includes(rootOf(columns, row))
     return {

@@ -26,7 +26,10 @@ const HOLDERS = [
   'ducklake_file_variant_stats',
 ]
 
-/** The new file begins at the snapshot of the first one; `partial_max` is the newest snapshot of its rows. */
+/**
+ * Merges small data files. The new file keeps the first file's `begin_snapshot`, and its
+ * `partial_max` is the newest snapshot of its rows.
+ */
 export const mergeFiles: OperationMaker = (catalog) => {
   const tables = idsIn(liveRows(catalog, 'ducklake_table'), 'table_id')
   const groups = tables.flatMap((id) => groupsOf(catalog, id))

@@ -5,7 +5,10 @@ import { addedTo, createText, TABLES, tablesOf } from '../catalog/tables.js'
 import type { OperationMaker } from '../operation.js'
 import { bag, type ClientQuery } from '../read.js'
 
-/** The client migrates without a snapshot. This one has no changes, and tells what was written before the migration. */
+/**
+ * Migrates a lake from 1.0 to 1.1. The real client creates no snapshot for this. The model adds one
+ * without changes, to mark what was written before the migration.
+ */
 export const migrate: OperationMaker = (catalog) => {
   if (catalog.spec !== '1.0') return undefined
   return {
@@ -40,7 +43,7 @@ function inlinedNames(catalog: Catalog): readonly string[] {
   return rowsOf(catalog, 'ducklake_inlined_data_tables').map((row) => String(row.table_name))
 }
 
-/** The tables of deleted positions keep their names. */
+/** Renames the system columns of inlined data tables. Inlined delete tables keep their column names. */
 function renamings(catalog: Catalog): readonly string[] {
   const after = Object.values(systemColumns('1.1'))
   return inlinedNames(catalog).flatMap((table) =>
@@ -50,7 +53,10 @@ function renamings(catalog: Catalog): readonly string[] {
   )
 }
 
-/** Older clients made inlined tables without these rows, and so does the catalog of this workload. */
+/**
+ * Backfills the schema version rows of inlined tables. Older clients did not write them, and
+ * neither does this workload.
+ */
 const MISSING_VERSIONS = `INSERT INTO {M}.ducklake_schema_versions (begin_snapshot, schema_version, table_id)
 SELECT DISTINCT s.snapshot_id, i.schema_version, i.table_id
 FROM (SELECT snapshot_id, schema_version, LAG(snapshot_id) OVER (ORDER BY snapshot_id) AS id_before,
@@ -60,7 +66,10 @@ WHERE s.id_before = s.snapshot_id - 1
 AND NOT EXISTS (SELECT 1 FROM {M}.ducklake_schema_versions v WHERE v.table_id = i.table_id AND v.schema_version = i.schema_version)
 AND (SELECT COUNT(*) FROM {M}.ducklake_schema_versions v WHERE v.table_id = i.table_id AND v.begin_snapshot <= s.snapshot_id) > 1`
 
-/** Older clients lost the default of a struct's field when they renamed it. No field of these lakes has one. */
+/**
+ * Restores the defaults of struct fields, which older clients lost on rename. No field in this
+ * workload has a default.
+ */
 const FIELD_DEFAULTS = `UPDATE {M}.ducklake_column AS renamed
 SET initial_default = old.initial_default, default_value = old.default_value
 FROM {M}.ducklake_column AS old

@@ -55,7 +55,7 @@ function writeRewrite(
     const deleted = deleteFileOf(base, old)
     if (deleted) update(draft, 'delete_file', { row: deleted, column: 'end_snapshot' })
     update(draft, 'data_file', { row: old, column: 'end_snapshot' })
-    // This one changes nothing, because the new file already begins at this snapshot.
+    // This UPDATE is a no-op, because the new file already begins at this snapshot.
     if (file) update(draft, 'data_file', { row: file, column: 'begin_snapshot' })
   }
   for (const id of changed) {

@@ -2,15 +2,15 @@ import { identifierName, significantTokens, splitStatements } from '../../../src
 import { optionallyQuoted, print } from '../catalog/value.js'
 import type { StatementTexts } from './scan.js'
 
-/** The tables that clients have created, and their columns with DuckDB's types. */
+/** The tables that clients have created, with the DuckDB type of each column. */
 export type CreatedTables = ReadonlyMap<string, ReadonlyMap<string, string>>
 
-/** Whether a table contains rows of users. Only the types of such tables are mapped. */
+/** Whether a table holds inlined user data. Only such tables have their types mapped to PostgreSQL's. */
 export function holdsUserRows(table: string): boolean {
   return /^ducklake_inlined_data_\d/.test(table)
 }
 
-/** The client's types for those that PostgreSQL does not have, or has with a smaller range. */
+/** The client's substitutes for types that PostgreSQL lacks, or supports only with a smaller range. */
 const POSTGRES_TYPES: Readonly<Record<string, string>> = {
   DOUBLE: 'DOUBLE PRECISION',
   FLOAT: 'REAL',
@@ -18,7 +18,7 @@ const POSTGRES_TYPES: Readonly<Record<string, string>> = {
   UTINYINT: 'INTEGER',
   USMALLINT: 'INTEGER',
   UINTEGER: 'BIGINT',
-  // DuckDB's texts may contain NUL, PostgreSQL's may not.
+  // DuckDB strings may contain NUL, but PostgreSQL strings may not.
   VARCHAR: 'BYTEA',
   BLOB: 'BYTEA',
 }
@@ -26,7 +26,7 @@ const POSTGRES_TYPES: Readonly<Record<string, string>> = {
 const SAME =
   /^(?:BOOLEAN|SMALLINT|INTEGER|BIGINT|TIME|INTERVAL|UUID|JSON|DECIMAL(?:\(\d+, ?\d+\))?)$/i
 
-/** The type of a user's column in PostgreSQL. Types that PostgreSQL does not have become text. */
+/** The PostgreSQL type of a user column. Types without an equivalent become text. */
 export function postgresType(type: string): string {
   return POSTGRES_TYPES[type.toUpperCase()] ?? (SAME.test(type) ? type : 'VARCHAR')
 }
@@ -80,7 +80,10 @@ const INSERT =
   /^(\s*INSERT INTO "\$\{schema:lake\}"\."?(ducklake_inlined_data_\d\w*?)"? VALUES\s*)(.*)$/is
 const DELETE = /^\s*DELETE FROM ("\$\{schema:lake\}"\.\w+)((?: (?!WHERE\b)\w+)?(?:\s+WHERE\s.*)?)$/s
 
-/** A DELETE that is sent by itself selects rows by their places. If nothing differs, both sides get the same text. */
+/**
+ * Translates a write for PostgreSQL. A standalone DELETE selects its rows by `ctid`. If nothing
+ * changes, both sides get the same text.
+ */
 export function changeTexts(
   { sql, postgres = sql }: StatementTexts,
   tables: CreatedTables,
@@ -127,13 +130,16 @@ function literal(value: string, type: string): string {
   return text === undefined ? value : `CAST(${print(text)} AS ${there})`
 }
 
-/** The text of `'x'`, `CAST('x' AS TYPE)` and `TYPE 'x'`; undefined for a number, a list and the like. */
+/**
+ * Extracts the string from `'x'`, `CAST('x' AS TYPE)` or `TYPE 'x'`. Undefined for other values,
+ * such as numbers and lists.
+ */
 function textOf(value: string): string | undefined {
   const found = /^(?:CAST\(|[A-Z][A-Z_ ]* )?'((?:[^']|'')*)'(?: AS [^']*\))?$/s.exec(value)
   return found?.[1]?.replaceAll("''", "'")
 }
 
-/** DuckDB prints bytes that are no letters as `\\xFF`. */
+/** Builds a bytea literal. DuckDB prints a BLOB's non-letter bytes as `\\xFF`. */
 function bytesOf(text: string, type: string): string {
   if (type.toUpperCase() !== 'BLOB') return `'\\x${Buffer.from(text, 'utf8').toString('hex')}'`
   const bytes = text.replaceAll(/\\x(..)/g, (_, hex) => String.fromCharCode(Number(`0x${hex}`)))

@@ -35,7 +35,10 @@ const ONLY_IN_DUCKDB = 'transaction-lives-after-probe'
 /** The sessions that read every table at the end. */
 const WITNESSES = ['y', 'z']
 
-/** A transaction, and its changes so far. If it only reads, a standby can answer it, in a session of its own. */
+/**
+ * An open transaction and its writes so far. A read-only transaction may run on a standby, in a
+ * separate session.
+ */
 interface Transaction {
   readonly session: string
   sql: string
@@ -48,7 +51,10 @@ interface Client {
   readonly open: Map<string, Transaction>
 }
 
-/** Queries become scans that both sides answer alike. Transactions that only read go to standbys. */
+/**
+ * Rewrites a plan for a PostgreSQL catalog. Queries become table scans that give the same result on
+ * both sides, and read-only transactions go to standbys.
+ */
 export function inPostgres(plan: Plan, fetching: FetchMode): Plan {
   const client: Client = { plan, fetching, tables: new Map(), open: new Map() }
   const steps = plan.steps.flatMap((step, at) => stepsFor(client, step, at))
@@ -100,7 +106,10 @@ function stepsFor(client: Client, step: Step, at: number): readonly Step[] {
   return [{ ...step, statement: { ...statement, ...texts } }]
 }
 
-/** A client that migrates a lake keeps a column in its own DuckDB. The lake is empty then, so neither side needs it. */
+/**
+ * Removes the statements on a temporary table that a migrating client keeps in its local DuckDB.
+ * The lake is empty then, so neither side needs them.
+ */
 function withoutClientTable(sql: string): string {
   if (!sql.includes(CLIENT_TABLE)) return sql
   const parts = splitStatements(sql).filter(({ text }) => !text.includes(CLIENT_TABLE))
@@ -109,7 +118,7 @@ function withoutClientTable(sql: string): string {
 
 const CLIENT_TABLE = '__ducklake_partial_max_migration'
 
-/** The session that reads on a standby, if this one is not on the leader. */
+/** Returns the session for reads: a standby session, unless `session` is on the leader. */
 function readerFor({ plan }: Client, session: string): string {
   const node = plan.sessions.find(({ name }) => name === session)?.node
   return node === 'follower' || node === 'any' ? `${session}r` : session
@@ -123,7 +132,10 @@ function begin(session: string): Step {
   return say(session, 'BEGIN TRANSACTION', { postgres })
 }
 
-/** Whether a transaction, whose next steps these are, only reads, and no other session has a step in between. */
+/**
+ * Whether `steps` finish the session's transaction with only reads, and with no other session's
+ * step in between.
+ */
 function isReading(steps: readonly Step[], session: string): boolean {
   const end = steps.findIndex((step) => step.session !== session || !isReadStep(step))
   const last = steps[end]
@@ -141,11 +153,14 @@ function isRead({ sql, compare }: Statement): boolean {
 
 const PROBE = /^\s*SELECT NULL(?: AS \w+)? FROM "\$\{schema:lake\}"\.(\w+) LIMIT 1;?\s*$/
 
-/** Queries that the server computes: for the newest snapshot, and whether NOW() gave the same time everywhere. */
+/** Queries that are sent to the server unchanged: the newest snapshot, and the NOW() consistency check. */
 const WHOLE =
   /^SELECT (?:snapshot_id, [\w, ]+ FROM \S+ WHERE snapshot_id = \(|COUNT\(DISTINCT moment\))/
 
-/** A scan for each table, because the client joins and aggregates by itself. It looks for a table before its first read. */
+/**
+ * Turns a query into one scan per table, because the client joins and aggregates locally. The
+ * client looks a table up before first reading it.
+ */
 function readSteps(
   client: Client,
   session: string,

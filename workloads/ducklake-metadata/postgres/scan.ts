@@ -4,7 +4,7 @@ import { type CreatedTables, holdsUserRows, postgresType } from './changes.js'
 /** A query that the client sends to the server: columns of one table, and conditions on single columns. */
 export interface Scan {
   readonly table: string
-  /** The columns that the conditions or the client need. If empty, only the number of rows counts. */
+  /** The columns that the conditions or the client need. If empty, only the row count matters. */
   readonly columns: readonly string[]
   readonly conditions: readonly string[]
   /** `LIMIT 1` */
@@ -36,7 +36,10 @@ function selectText({ table, conditions, limit }: Scan, columns: readonly string
   return [from, where, limit].filter((part) => part !== undefined).join(' ')
 }
 
-/** The expression by which the reference returns a user's column as PostgreSQL does. `type` is undefined for system columns. */
+/**
+ * The expression that makes the reference return a user column the way PostgreSQL does. `type` is
+ * undefined for system columns.
+ */
 function inReference(column: string, type: string | undefined): string {
   if (type === undefined) return column
   const there = postgresType(type)
@@ -46,7 +49,7 @@ function inReference(column: string, type: string | undefined): string {
   return `CAST(${column} AS ${there}) AS ${column}`
 }
 
-/** Nested values are texts in the client's own format in PostgreSQL, so only whether they are NULL is compared. */
+/** PostgreSQL stores nested values as text in the client's own format, so they are compared only for NULL. */
 export function comparisonOf({ table, columns }: Scan, tables: CreatedTables): Comparison {
   if (columns.length === 0)
     return { rows: 'count', because: 'the type of a bare NULL is not determined' }

@@ -10,7 +10,10 @@ export function materialisedIn(sql: string): readonly string[] {
   return [...sql.matchAll(MATERIALISED)].map(([, body = '']) => body.trim())
 }
 
-/** One scan for each table, with the conditions that compare a column with constants. The client does the rest. */
+/**
+ * Derives one scan per table, with the column-to-constant comparisons pushed down. The client
+ * evaluates the rest locally.
+ */
 export function scansOf(sql: string, made: CreatedTables): readonly Scan[] {
   const text = sql.replaceAll(MATERIALISED, '')
   const words = new Set(significantTokens(text).map((token) => identifierName(token.text)))
@@ -41,7 +44,7 @@ const COMPARISON =
 const EXCHANGED = /(\d+|'(?:[^']|'')*') ?(<=|>=|<|>) ?((?:\w+\.)?[a-z_]\w*)/gi
 const OPPOSITE: Readonly<Record<string, string>> = { '<': '>', '>': '<', '<=': '>=', '>=': '<=' }
 
-/** `column < constant`, `constant >= column` and `column IN (constants)`, as far as no OR joins them with something. */
+/** Finds `column < constant`, `constant >= column` and `column IN (constants)`, except inside an OR. */
 function comparisonsIn(sql: string): readonly ColumnComparison[] {
   const text = withoutAlternatives(sql).replaceAll(
     EXCHANGED,
@@ -56,7 +59,7 @@ function comparisonsIn(sql: string): readonly ColumnComparison[] {
   )
 }
 
-/** Removes each condition in parentheses that has an OR. The others get brackets. */
+/** Removes every parenthesized group that contains OR. The remaining parentheses become square brackets. */
 function withoutAlternatives(sql: string): string {
   const rest = sql.replaceAll(/\(([^()]*)\)/g, (_, inside: string) =>
     /\bOR\b/.test(inside) ? '' : `[${inside}]`,
@@ -64,7 +67,10 @@ function withoutAlternatives(sql: string): string {
   return rest === sql ? sql : withoutAlternatives(rest)
 }
 
-/** All constants are quoted, numbers too. Texts are compared by their bytes. */
+/**
+ * Formats a pushed-down condition. All constants are quoted, even numbers, and strings are compared
+ * bytewise.
+ */
 function conditionText(type = '', { column, operator, constants }: ColumnComparison): string {
   const collation = type.startsWith('VARCHAR') ? ' COLLATE "C"' : ''
   const quoted = constants.map((text) => (text.startsWith("'") ? text : `'${text}'`) + collation)

@@ -9,10 +9,10 @@ export interface MvccState {
   readonly held: ReadonlyMap<string, readonly RowEffect[]>
 }
 
-/** What a transaction sees, which its first read determines. */
+/** A transaction's snapshot, which is fixed by its first read. */
 export interface TransactionSnapshot {
   readonly session: string
-  /** The number of commits that it sees. */
+  /** The number of commits visible in this snapshot. */
   readonly seen: number
   readonly catalog: Catalog
 }
@@ -49,12 +49,15 @@ export function committed(world: MvccState, session: string, made: Commit): Mvcc
   return { commits: [...world.commits, made], newest: made.after, held }
 }
 
-/** True if a COMMIT fails because the snapshot id is taken. The primary key is checked again there. */
+/**
+ * Whether another commit has taken the snapshot id. COMMIT then fails, because it rechecks the
+ * primary key.
+ */
 export function isTaken(world: MvccState, view: TransactionSnapshot): boolean {
   return world.commits.length > view.seen
 }
 
-/** True if a statement writes what another transaction has written, and this transaction cannot see that. */
+/** Whether a statement conflicts with a write of another transaction that this one cannot see. */
 export function isConflicting(
   world: MvccState,
   view: TransactionSnapshot,
@@ -67,7 +70,7 @@ export function isConflicting(
   )
 }
 
-/** The same for PostgreSQL, where an update and a deletion of the same row conflict, too. */
+/** Like `isConflicting`, but for PostgreSQL, where an update and a delete of the same row also conflict. */
 export function isConflictingInPostgres(
   world: MvccState,
   view: TransactionSnapshot,
@@ -81,7 +84,10 @@ export function heldBy(world: MvccState, session: string, effects: readonly RowE
   return [...world.held].some(([other, theirs]) => other !== session && meet(theirs, effects))
 }
 
-/** A committed snapshot id fails the INSERT, though the transaction does not see it; one that is still open, the COMMIT. */
+/**
+ * Predicts where a batch fails. A snapshot id that is already committed fails the INSERT, even if
+ * the transaction cannot see it. One that is still uncommitted only fails the COMMIT.
+ */
 export function failureOf(
   world: MvccState,
   view: TransactionSnapshot,

@@ -3,18 +3,22 @@ import { ask, type PlanFragment, rollback, styleFeature } from '../steps.js'
 import { heldBy, openWorld, release } from './mvcc.js'
 import { type Race, type RacePlan, type RunningWriter, startWriter, takeTurn } from './writer.js'
 
-/** Whether a statement that would wait is sent all the same, or kept back (`yields`) because it could be a deadlock. */
+/**
+ * How a statement that would block is handled: it is sent anyway (`waits`), or held back because it
+ * could deadlock (`yields`).
+ */
 type Block = 'waits' | 'yields'
 
 interface Course extends Race {
   readonly writers: readonly RunningWriter[]
-  /** The writers that cannot go on, in the order in which they came to that. */
+  /** The blocked writers, in the order in which they became blocked. */
   readonly blocked: Map<RunningWriter, Block>
 }
 
 /**
- * The result is known before it is run: one wins, and the others retry or give up. In PostgreSQL, a statement that waits for
- * a COMMIT is sent just before it and fails after it. None waits for a ROLLBACK: the writer gets another turn then.
+ * Builds a deterministic race: one writer wins, and the others retry or abort. On PostgreSQL, a
+ * statement that blocks on a COMMIT is sent just before it and fails after it. No statement blocks
+ * on a ROLLBACK; its writer gets a later turn instead.
  */
 export function race(base: Catalog, plan: RacePlan): PlanFragment {
   const started: Race = {
@@ -29,7 +33,7 @@ export function race(base: Catalog, plan: RacePlan): PlanFragment {
     if (writer) goOn(course, writer)
     else endByUser(course, open)
   }
-  // What each operation sends after the race, without a transaction.
+  // Send each operation's follow-up statements, outside any transaction.
   let catalog = course.world.newest
   for (const { session, operation } of plan.writers) {
     const said = operation.aftermath?.(catalog) ?? []
@@ -44,7 +48,7 @@ function openOf({ writers }: Course): readonly RunningWriter[] {
   return writers.filter(({ next }) => next !== undefined)
 }
 
-/** If every writer is blocked, the first one is rolled back, as if its user had ended it. */
+/** Breaks a deadlock by rolling back a writer, as if its user had canceled it. */
 function endByUser(course: Course, writer: RunningWriter): void {
   writer.next = undefined
   course.world = release(course.world, writer.session)

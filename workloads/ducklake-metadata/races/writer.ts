@@ -40,7 +40,10 @@ export interface RaceWriter {
 
 export interface RacePlan {
   readonly writers: readonly RaceWriter[]
-  /** Each number chooses who takes the next turn. After the last one, the writers finish one after the other. */
+  /**
+   * Each number selects the writer for the next turn. Once they run out, the writers finish one at
+   * a time.
+   */
   readonly turns: readonly number[]
   readonly style: CommitDelivery
   /** A session that reads between a batch and its COMMIT. */
@@ -59,7 +62,7 @@ export interface Race {
 }
 
 export interface RunningWriter extends RaceWriter {
-  /** What it does in its next turn; undefined when it is done. */
+  /** The writer's next action, or undefined once it is done. */
   next: 'begin' | 'read' | 'prelude' | 'batch' | 'commit' | undefined
   /** The number of commits that its transaction sees. */
   seen: number
@@ -85,7 +88,7 @@ export function takeTurn(writer: RunningWriter): void {
   writer.next = value ?? undefined
 }
 
-/** ducklake_max_retry_count is 10 for both, but the client of 1.1 does not count the first attempt. */
+/** ducklake_max_retry_count is 10 in both versions, but the 1.1 client does not count the first attempt. */
 const ATTEMPTS_MAX: Readonly<Record<DuckLakeVersion, number>> = { '1.0': 10, '1.1': 11 }
 
 interface Attempt {
@@ -93,7 +96,7 @@ interface Attempt {
   readonly made: Commit
 }
 
-/** The commit protocol of a client, a turn between two of its `yield`s. */
+/** A client's commit protocol. The code between two `yield`s is one turn. */
 function* write(race: Race, writer: RunningWriter): Generator<RunningWriter['next'], void> {
   const { session, operation, number } = writer
   yield 'begin'
@@ -136,7 +139,10 @@ function* write(race: Race, writer: RunningWriter): Generator<RunningWriter['nex
   }
 }
 
-/** True if a writer that reads late finds its table dropped, or its name taken. It then has nothing to commit. */
+/**
+ * Whether a writer that starts late finds its table dropped or its name taken. It then has nothing
+ * to commit.
+ */
 function isStale(
   { world }: Race,
   { operation, number }: RaceWriter,
@@ -148,7 +154,10 @@ function isStale(
   return givesUp(commitOf(operation, catalog, number).changes, theirs, catalog.spec)
 }
 
-/** Returns false after a write conflict. The client retries only after a commit that failed. */
+/**
+ * Returns false on a write conflict. The client does not retry then, because it only retries failed
+ * commits.
+ */
 function sendPrelude(race: Race, writer: RunningWriter, view: TransactionSnapshot): boolean {
   const { session, prelude } = writer
   const conflicts = race.plan.waits ? isConflictingInPostgres : isConflicting
@@ -169,7 +178,10 @@ function sendPrelude(race: Race, writer: RunningWriter, view: TransactionSnapsho
   return false
 }
 
-/** Only PostgreSQL fails to delete an updated row. The reference gets an UPDATE of it instead, which fails in DuckDB, too. */
+/**
+ * Deleting a concurrently updated row fails only in PostgreSQL. The reference gets an UPDATE of
+ * that row instead, which also fails in DuckDB.
+ */
 function failingInBoth(
   session: string,
   { sql }: ClientQuery,
@@ -180,7 +192,10 @@ function failingInBoth(
   return say(session, update, { postgres: sql, expect: 'transaction' })
 }
 
-/** Sends the batch. If it fails, it is rolled back at once, so that no other writer conflicts with its first statements. */
+/**
+ * Sends the batch. A failed batch is rolled back immediately, so that its earlier statements cannot
+ * conflict with other writers.
+ */
 function sendCommit(race: Race, { session }: RunningWriter, { view, made }: Attempt): boolean {
   const { style, reader } = race.plan
   const failure = failureOf(race.world, view, made)
@@ -217,7 +232,7 @@ function finishCommit(race: Race, writer: RunningWriter, { view, made }: Attempt
   return true
 }
 
-/** Reads what others have committed, and writes the operation again with new ids, or gives up. */
+/** Reads the other writers' commits, and then either rebuilds the commit with new ids or aborts. */
 function retry(
   race: Race,
   { session, operation, number }: RunningWriter,

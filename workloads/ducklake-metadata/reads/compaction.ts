@@ -12,7 +12,10 @@ const SMALL_BYTES = [536_870_912, 10_000_000] as const
 
 const FEATURE = 'compaction-candidates'
 
-/** In the order in which their rows were inserted. Files of the same commit are tied; their row ids differ. */
+/**
+ * Queries the files to compact, in insertion order. Row ids break ties between files from the same
+ * commit.
+ */
 export function compactionCandidates(
   catalog: Catalog,
   tableId: number,

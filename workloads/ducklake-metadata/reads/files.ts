@@ -25,12 +25,12 @@ function deletes(tableId: number, version: number): string {
     ) del`
 }
 
-/** Derives another number from a number, so that two choices are independent. */
+/** Derives a second number from `value`, so that two choices are independent. */
 function digit(value: number, base: number): number {
   return Math.floor(value / base)
 }
 
-/** What a query for files depends on; `value` chooses its form and the column that restricts it. */
+/** The inputs of a file query. `value` selects the query's form and its filter column. */
 interface Wanted {
   readonly catalog: Catalog
   readonly tableId: number

@@ -28,7 +28,10 @@ export function namesAt(catalog: Catalog, tableId: number, schemaVersion: number
   return rootsOf(ordered).map((row) => optionallyQuoted(String(row.column_name)))
 }
 
-/** The snapshot in which a schema version began; the newest one for an inlined table of an old table. */
+/**
+ * The snapshot at which a schema version began. Falls back to the newest snapshot if the table has
+ * no row for such a version.
+ */
 function bornAt(catalog: Catalog, tableId: number, schemaVersion: number): number {
   const version = rowsOf(catalog, 'ducklake_schema_versions').findLast(
     (row) => row.table_id === tableId && Number(row.schema_version) <= schemaVersion,

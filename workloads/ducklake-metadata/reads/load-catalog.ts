@@ -2,7 +2,7 @@ import type { Comparison } from '../../../src/building-blocks.js'
 import { type Catalog, idsIn, rowsOf } from '../catalog/catalog.js'
 import { bag, type ClientQuery, type ClientQueryMaker, ordered, visible } from '../read.js'
 
-/** The six queries by which a client loads a version of the catalog that it does not have in memory. */
+/** The six queries that a client uses to load a catalog version that it has not cached. */
 export function loadCatalog(catalog: Catalog, version: number): readonly ClientQuery[] {
   const feature = 'load-catalog'
   // LIST() collects in any order.

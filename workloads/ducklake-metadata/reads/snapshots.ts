@@ -39,7 +39,7 @@ WHERE snapshot_id = (
 	WHERE snapshot_time::TIMESTAMPTZ <= '${timeOf(version)}'
 	ORDER BY snapshot_time::TIMESTAMPTZ DESC
 	LIMIT 1);`
-  // Always also by time, because the exact time of a snapshot is where endpoints make mistakes.
+  // Always query by time too, because endpoints often get a snapshot's exact timestamp wrong.
   return [
     target % 2 === 0 ? oneRow(byVersion, 'time-travel-version') : byParameter,
     oneRow(byTime, 'time-travel-time'),
@@ -55,7 +55,10 @@ ORDER BY snapshot_id`,
   'list-snapshots',
 )
 
-/** The changes of several snapshots are concatenated in any order, so only the number of rows is compared then. */
+/**
+ * The query that starts a retry. It concatenates the changes of several snapshots in any order, in
+ * which case only the row count is compared.
+ */
 export function retryQuery(
   spec: DuckLakeVersion,
   since: number,

@@ -61,7 +61,10 @@ SELECT
   ${inlined} AS ge_count`
 }
 
-/** Queries on metadata tables: two columns, and the one that is compared with a constant. */
+/**
+ * Filter queries on metadata tables: the table, two columns to select, and the column to compare
+ * with a constant.
+ */
 const FILTERED = [
   ['ducklake_snapshot', 'snapshot_id', 'schema_version', 'snapshot_id'],
   ['ducklake_data_file', 'data_file_id', 'path', 'begin_snapshot'],
@@ -73,7 +76,7 @@ const FILTERED = [
 /** Constants around powers of ten, because numbers and their texts sort differently there. */
 const CONSTANTS = [9, 10, 100]
 
-/** The extension reads by COPY. One in this many of these queries does. */
+/** The postgres extension reads through COPY. One in this many queries does the same. */
 const COPIED_EVERY = 5
 
 /** DuckDB's postgres extension quotes names, and also a constant that is compared with a BIGINT column. */
@@ -101,7 +104,10 @@ WHERE schema_id = ${Number(table.schema_id)};`,
   return [bag(choose(forms, value) ?? SUPERSEDED_TABLES.sql, 'upkeep-reads')]
 })
 
-/** The files from which others have deleted rows. A client that deletes from the same table needs them to detect a conflict. */
+/**
+ * Queries the files from which other clients have deleted rows. A client that deletes from the same
+ * table uses them to detect a conflict.
+ */
 export function touchedFiles(since: number): ClientQuery {
   const sql = `
 SELECT data_file_id

@@ -6,14 +6,17 @@ import { type PlanFragment, transaction } from '../steps.js'
 
 const SCHEDULED = 'ducklake_files_scheduled_for_deletion'
 
-/** ducklake_cleanup_old_files deletes the rows of scheduled files: of all, or of those from before a time. */
+/**
+ * ducklake_cleanup_old_files: deletes the rows of all scheduled files, or of those scheduled before
+ * a given time.
+ */
 export function cleanupScene(
   base: Catalog,
   session: string,
   value: number,
 ): PlanFragment | undefined {
   const isByTime = value % 3 === 0
-  // An expiry schedules files with the time of the next snapshot, so this is later.
+  // Expiry schedules files with the next snapshot's time, so the cutoff has to be later than that.
   const before = timeOf(base.snapshotId + 2)
   const rows = rowsOf(base, SCHEDULED).filter(
     (row) => !isByTime || String(textOf(row.schedule_start ?? null)) < before,
@@ -31,7 +34,10 @@ ${isByTime ? `WHERE schedule_start < '${before}'` : ''}`)
 /** The client's temporary table of the files that the catalog knows. */
 export const KNOWN = '"__ducklake_known_cleanup_files"'
 
-/** Writes the path of every known file into a temporary table. The client's own DuckDB then looks for other files. */
+/**
+ * Writes the path of every known file into a temporary table. The client's local DuckDB then looks
+ * for orphaned files.
+ */
 export function orphansScene(base: Catalog, session: string): PlanFragment {
   const some = liveRows(base, 'ducklake_data_file').slice(0, 3)
   const values = some.map((row) => `(${quoteString(String(row.path))})`)

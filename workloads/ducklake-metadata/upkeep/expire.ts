@@ -27,7 +27,10 @@ const FILE_HOLDERS = [
   'file_variant_stats',
 ]
 
-/** Makes no snapshot. It deletes older ones, never the newest, and then everything that no remaining one shows. */
+/**
+ * Expires old snapshots, never the newest, and deletes everything that no remaining snapshot can
+ * see. This creates no snapshot.
+ */
 export function expireScene(
   base: Catalog,
   session: string,
@@ -39,7 +42,8 @@ export function expireScene(
   const isByTime = value % 4 === 0
   const ids = isByTime ? old : old.slice(value % 3, (value % 3) + 3)
   if (ids.length === 0) return undefined
-  // Since 1.1 their changes stay, so that an older transaction still finds out what it conflicts with.
+  // Since 1.1, the changes of expired snapshots are kept, so that an older transaction can still
+  // detect its conflicts.
   const tables = base.spec === '1.0' ? ['snapshot', 'snapshot_changes'] : ['snapshot']
   const removed = tables.map((name) => deletion(base, `ducklake_${name}`, ['snapshot_id', ids]))
   const thinned = afterAll(base, removed)
@@ -95,7 +99,10 @@ interface Dead {
   readonly deleteFiles: readonly MetadataRow[]
 }
 
-/** What no remaining snapshot shows. Delete files go with their data files. */
+/**
+ * Finds the tables and files that no remaining snapshot can see. Delete files expire with their
+ * data files.
+ */
 function deadIn(catalog: Catalog): Dead {
   const dead = uncovered(catalog)
   const versions = rowsOf(catalog, 'ducklake_table')
