@@ -5,9 +5,9 @@ export interface AnsweredWrite {
   readonly session: string
   readonly expected: ExpectedWrite
   readonly outcome: Outcome | undefined
-  /** `unknown`: it may have been done, and may still be. */
+  /** `unknown`: the write may have been applied, or may still be applied later. */
   readonly end: 'done' | 'refused' | 'unknown'
-  /** What was sent, and the position of the write in it: a pipeline has several. */
+  /** The request that carried the write. `at` is the write's position in it, since a pipeline has several. */
   readonly request: ClientStatement
   readonly at: number
 }
@@ -28,7 +28,10 @@ export function writesIn(events: readonly ClientEvent[]): readonly AnsweredWrite
   })
 }
 
-/** SQLSTATEs that come while nobody knows whether the write is done: a lost connection, a shutdown, a cancel. */
+/**
+ * SQLSTATEs that leave a write's outcome unknown: a lost connection, a shutdown, a cancellation or
+ * an internal error.
+ */
 const UNSURE = /^(?:08|57P0|57014|40003|XX)/
 
 export function endOfWrite(outcome: Outcome | undefined, reply?: Reply): AnsweredWrite['end'] {
@@ -58,8 +61,8 @@ export function askedIn(events: readonly ClientEvent[]): readonly AskedStatement
 }
 
 /**
- * The reads of all rows that can show a lost write. One with fewer rows than its session has just counted cannot: the answer
- * was cut, or came from another node.
+ * Returns the full-table reads that can reveal a lost write. A read with fewer rows than its
+ * session has just counted cannot, because it was truncated or came from a different node.
  */
 export function wholeReads(asked: readonly AskedStatement[]): readonly AskedStatement[] {
   const counts = new Map<string, number>()

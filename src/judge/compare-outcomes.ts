@@ -14,7 +14,7 @@ export type OutcomeVerdict =
       readonly difference: Difference
       readonly ignored?: readonly Ignored[]
     }
-  /** The comparison cannot go on: neither this step nor any later one can be judged. */
+  /** The comparison cannot continue: neither this step nor any later one can be judged. */
   | { readonly kind: 'undecided'; readonly because: string }
 
 const SAME: OutcomeVerdict = { kind: 'same' }
@@ -84,7 +84,10 @@ function wrongOutcome(reference: Outcome | undefined, subject: Outcome | undefin
 /** DuckDB's errors for a BEGIN in a transaction, and for a COMMIT or ROLLBACK outside of one. */
 const ONLY_WARNS = /no transaction is active|cannot start a transaction within a transaction/
 
-/** A death is a difference, and so is silence of the subject alone. Silence of the reference proves nothing. */
+/**
+ * A crash is a difference, and so is a timeout of the subject alone. A timeout of the reference is
+ * inconclusive.
+ */
 function unknowns(reference: Outcome | undefined, subject: Outcome | undefined): OutcomeVerdict {
   if (reference?.kind === 'unknown' && reference.reason === 'crash' && reference.isSent === false)
     return { kind: 'undecided', because: `there is no answer any more: ${reference.detail}` }
@@ -109,7 +112,10 @@ function unknowns(reference: Outcome | undefined, subject: Outcome | undefined):
   return different('crash', describeCrash(reference, subject), reference, subject)
 }
 
-/** From this size on, in characters and `CELL` for each cell, the other result may be equal and too large to read. */
+/**
+ * Above this size (in characters, plus `CELL` per cell), the subject's result may be correct and
+ * merely too large to read.
+ */
 const LARGE = 32 << 20
 const CELL = 16
 
@@ -143,7 +149,7 @@ function isNotSent(outcome: Outcome | undefined): outcome is Failure {
   return outcome?.kind === 'error' && outcome.errorClass === 'not-sent'
 }
 
-/** A statement that neither side has executed cannot affect later steps. The run counts it as not executed. */
+/** A statement that neither side executed cannot affect later steps. The run counts it as not executed. */
 function notSent(
   kept: Failure,
   { reference, subject }: Readonly<Record<'reference' | 'subject', Outcome | undefined>>,
@@ -195,7 +201,7 @@ function errors(reference: Failure, subject: Failure): OutcomeVerdict {
   return different('error-class', { code: 'wrong-error-class', facts, summary }, reference, subject)
 }
 
-/** Compares the number of changed rows, unless even that number depends on a volatile function. */
+/** Compares the affected-row counts, unless the count depends on a volatile function. */
 function affected(reference: Done, subject: Done, rules: RowRules): OutcomeVerdict | undefined {
   const [left, right] = [reference.affected, subject.affected]
   const isKnown = left !== undefined && right !== undefined && rules.comparison.rows !== 'columns'
@@ -218,12 +224,18 @@ function tags(reference: Done | Rows, subject: Done | Rows): OutcomeVerdict | un
   return { kind: 'different', difference }
 }
 
-/** By class, not by SQLSTATE: a server may send XX000 for every error and still pass on DuckDB's message. */
+/**
+ * Checks the error class rather than the SQLSTATE, because a server may send XX000 for every error
+ * and still pass on DuckDB's message.
+ */
 function isInternal(outcome: Outcome | undefined): boolean {
   return outcome?.kind === 'error' && outcome.errorClass === 'internal'
 }
 
-/** Both messages begin as the same error of DuckDB, even one without a class here; what follows may name a path. */
+/**
+ * Whether both messages name the same DuckDB error type, even one with no class here. The rest of
+ * the message may differ, for example in a path.
+ */
 function isNamedAlike(reference: Failure, subject: Failure): boolean {
   const name = errorName(reference.message)
   return (
@@ -231,7 +243,7 @@ function isNamedAlike(reference: Failure, subject: Failure): boolean {
   )
 }
 
-/** The SQLSTATE says "internal error", but the message shows that it is another kind of error. */
+/** Whether the SQLSTATE claims an internal error although the message shows a different kind. */
 function saysInternal(failure: Failure): boolean {
   return failure.sqlstate?.startsWith('XX') === true && !isInternal(failure)
 }

@@ -4,7 +4,10 @@ import type { Evaluate, Prediction } from '../model/prediction.js'
 import type { Profile } from '../model/profile.js'
 import type { Ignored, Oracle, Verdict } from '../model/verdict.js'
 
-/** A bug in an oracle never counts as agreement: when it throws, the verdict is inconclusive. */
+/**
+ * Wraps an oracle so that its own bugs never count as agreement: if it throws, the verdict is
+ * inconclusive.
+ */
 export function defineOracle(oracle: Oracle): Oracle {
   const judge = (evidence: Evidence, profile: Profile): Verdict => {
     try {

@@ -11,7 +11,7 @@ export function typeName(type: DeclaredType): string {
   return type.modifier === -1 ? `oid ${type.oid}` : `oid ${type.oid} modifier ${type.modifier}`
 }
 
-/** The column names and types, then at most twenty rows. */
+/** Formats the column names and types, followed by at most twenty rows. */
 export function describeRows(columns: readonly Column[], rows: readonly Row[]): string {
   const heading = columns.map((column) => `${column.name} ${typeName(column.type)}`).join(' | ')
   const shown = rows.slice(0, ROWS_SHOWN_MAX).map(describeRow)
@@ -26,10 +26,13 @@ export function describeRow(row: Row): string {
 /** The combined length up to which two rows are shown in full. */
 const ROWS_LENGTH_MAX = 188
 const CELL_SHOWN_MAX = 60
-/** A column without an alias has its whole expression as its name. */
+/** Column names are truncated, because a column without an alias is named after its whole expression. */
 const NAME_LENGTH_MAX = 30
 
-/** How a row became another. Of a long row, only the first cell that differs is shown, around the place where it does. */
+/**
+ * Describes how two rows differ. For long rows, shows only the first differing cell, around the
+ * position of the difference.
+ */
 export function describeChange(
   columns: readonly Column[],
   [one, other]: readonly [Row, Row],
@@ -38,7 +41,7 @@ export function describeChange(
   if (rowFacts([one, other]).expectedRow)
     return `(${describeRow(one)}) became (${describeRow(other)})`
   const changed = [...one.keys()].filter((at) => one[at] !== other[at])
-  // A cell that may differ a little is named only if no other cell differs.
+  // Name a cell that is compared with a tolerance only if no other cell differs.
   const at = changed.find((index) => !tolerant.has(index)) ?? changed[0] ?? 0
   const change = aroundChange(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
   const name = clip(columns[at]?.name ?? String(at + 1), NAME_LENGTH_MAX)

@@ -12,7 +12,10 @@ const UNKNOWN_SETTING = /unrecognized configuration parameter "(.*?)"/i
 /** Forms of SET and RESET that only PostgreSQL has: `SET NAMES`, `SET LOCAL`, `SET TRANSACTION`, `RESET ALL`. */
 const POSTGRES_FORMS = /^(?:local|names|transaction|session characteristics|role|all)\b/i
 
-/** What PostgreSQL has and DuckDB refuses for lack of it. Clients send it for their connection, not for data. */
+/**
+ * Names the PostgreSQL feature whose absence made DuckDB reject a statement. Clients use these
+ * features to manage their connection rather than data.
+ */
 export function postgresFeature(sql: string, refusal: Failure): string | undefined {
   const kind = statementKind(sql)
   const words = significantTokens(sql).map(({ text }) => text)
@@ -27,14 +30,17 @@ export function postgresFeature(sql: string, refusal: Failure): string | undefin
   return POSTGRES_STATEMENTS.has(kind) ? kind : undefined
 }
 
-/** Names by which clients ask PostgreSQL about itself. */
+/** Names that clients use to query PostgreSQL's system catalog. */
 const POSTGRES_CATALOG = /^(?:pg_\w+|information_schema|reg[a-z]+)$/i
-/** Settings of PostgreSQL that clients read when they connect. DuckDB takes `SHOW x` for the table x. */
+/**
+ * PostgreSQL settings that clients read when they connect. DuckDB interprets `SHOW x` as describing
+ * the table x.
+ */
 const SHOWN_SETTINGS =
   /^(?:(?:server|client|transaction|default_transaction|lc)_\w+|\w+_timeout|datestyle|intervalstyle|standard_conforming_strings|application_name|is_superuser|integer_datetimes|max_identifier_length)$/i
 const NAME_ERRORS: ReadonlySet<string> = new Set(['catalog', 'binder', 'parser', 'not-implemented'])
 
-/** Whether DuckDB refuses a query because it asks for a part of PostgreSQL's catalog that DuckDB does not have. */
+/** Whether DuckDB rejected a query because it reads a part of PostgreSQL's catalog that DuckDB lacks. */
 export function asksPostgresCatalog(sql: string, refusal: Failure): boolean {
   const kind = statementKind(sql)
   if ((kind !== 'SELECT' && kind !== 'SHOW') || !NAME_ERRORS.has(refusal.errorClass)) return false

@@ -2,7 +2,10 @@ import type { ErrorClass } from '../model/error-class.js'
 import type { Failure } from '../model/outcome.js'
 import { classOfPassedOnError } from '../sql/duckdb-error.js'
 
-/** By all five characters, else the first two. Servers disagree on binder and catalog errors, so 42 is both. */
+/**
+ * Looked up by the full SQLSTATE, then by its first two characters. Servers disagree on binder
+ * versus catalog errors, so 42 maps to both.
+ */
 const CLASSES_BY_SQLSTATE: Readonly<Record<string, readonly ErrorClass[]>> = {
   '42601': ['parser', 'binder'],
   '42501': ['permission', 'invalid-input'],
@@ -22,7 +25,7 @@ const CLASSES_BY_SQLSTATE: Readonly<Record<string, readonly ErrorClass[]>> = {
   '58': ['io'],
 }
 
-/** The error classes that a failure may belong to; empty where the endpoint sent no code that is known here. */
+/** Returns the error classes that a failure may belong to, or an empty list if its code is unknown. */
 export function classesOf(failure: Failure): readonly ErrorClass[] {
   const { sqlstate, errorClass, message } = failure
   if (sqlstate === undefined) return errorClass === 'other' ? [] : [errorClass]
@@ -32,7 +35,7 @@ export function classesOf(failure: Failure): readonly ErrorClass[] {
   return prefix === 'other' ? [] : [prefix]
 }
 
-/** Whether two failures can be the same error; undefined where the class of one side is not known. */
+/** Whether two failures can be the same error. Undefined if either side's class is unknown. */
 export function sameClass(reference: Failure, subject: Failure): boolean | undefined {
   const [left, right] = [classesOf(reference), classesOf(subject)]
   if (left.length === 0 || right.length === 0) return undefined
@@ -41,7 +44,7 @@ export function sameClass(reference: Failure, subject: Failure): boolean | undef
 
 const FEATURE_NOT_SUPPORTED = '0A000'
 
-/** Says in English, or in a language into which PostgreSQL translates its messages, that something is not supported. */
+/** Matches "not supported" in English and in the languages into which PostgreSQL translates its messages. */
 const UNSUPPORTED = new RegExp(
   [
     'not (?:yet |currently |been )*(?:supported|implemented)|not (?:yet |currently )?support|unsupported|unimplemented',
@@ -51,15 +54,18 @@ const UNSUPPORTED = new RegExp(
   'i',
 )
 
-/** Words for what PostgreSQL does not do, in errors with this SQLSTATE that do not call it unsupported. */
+/** Phrases that PostgreSQL uses instead of "not supported" in some 0A000 errors. */
 const NOT_DONE = /\b(?:cannot|can't|must not|not allowed|not permitted|not possible|disabled)\b/i
 
-/** Whether the error says that the endpoint does not have a feature: by its SQLSTATE and by its text. */
+/** Whether both the SQLSTATE and the message say that the endpoint lacks a feature. */
 export function isRefusal(failure: Failure): boolean {
   return isSentAsRefusal(failure) && UNSUPPORTED.test(failure.message)
 }
 
-/** For a statement that succeeds on the reference, where only a missing feature can be at fault: more words count. */
+/**
+ * A looser check for statements that succeed on the reference. Only a missing feature can explain
+ * their error, so more phrases count.
+ */
 export function isRefusalOfGood(failure: Failure): boolean {
   const isOther = classOfPassedOnError(failure.message) !== 'other'
   return (
@@ -67,7 +73,7 @@ export function isRefusalOfGood(failure: Failure): boolean {
   )
 }
 
-/** Whether the SQLSTATE says so, whatever the text says. */
+/** Whether the SQLSTATE says "feature not supported", regardless of the message. */
 export function isSentAsRefusal({ sqlstate }: Failure): boolean {
   return sqlstate === FEATURE_NOT_SUPPORTED
 }

@@ -4,7 +4,7 @@ import { agree, type Verdict } from '../model/verdict.js'
 import { defineOracle } from './define.js'
 import { describeOutcome } from './describe.js'
 
-/** Beside a reference, `differential` compares the errors of both sides. */
+/** For runs without a reference. With one, `differential` compares both sides' errors. */
 export const internalErrors = defineOracle({
   name: 'internal-errors',
   summary: 'No statement fails with an internal error of DuckDB.',
@@ -14,7 +14,10 @@ export const internalErrors = defineOracle({
   judge,
 })
 
-/** Only the first one counts: it may have invalidated the database, and then all later statements fail. */
+/**
+ * Reports only the first internal error, which may have invalidated the database and made all later
+ * statements fail.
+ */
 function judge({ subject }: Evidence): Verdict {
   for (const { stepIndex, outcomes } of subject.records) {
     const failure = outcomes.find(
@@ -26,7 +29,7 @@ function judge({ subject }: Evidence): Verdict {
       mismatch: failure.kind === 'unknown' ? 'crash' : 'invariant',
       stepIndex,
       code: 'internal-error',
-      // The message is part of the finding's id, so that each DuckDB bug has its own.
+      // The message is part of the finding's id, so that each DuckDB bug gets its own id.
       facts: { detail: saidBy(failure) },
       summary: `an internal error, ${saidBy(failure)}`,
       reference: 'any other answer',
@@ -37,12 +40,21 @@ function judge({ subject }: Evidence): Verdict {
   return agree()
 }
 
-/** A server may put words of its own before DuckDB's. Its SQLSTATE says little: some send XX000 with every error. */
+/**
+ * Not anchored, because a server may prefix DuckDB's message. The SQLSTATE is ignored, because some
+ * servers send XX000 for every error.
+ */
 const INTERNAL = /\bINTERNAL Error: /
-/** An error that invalidates the database, such as a failed checkpoint, but not the errors that follow it. */
+/**
+ * Matches an error that invalidates the database, such as a failed checkpoint, but not the errors
+ * that follow it.
+ */
 const FATAL = /\bFATAL Error: (?!.*because of a previous fatal error)/
 
-/** The error, also where it has invalidated the database of an endpoint, which counts as a crash. */
+/**
+ * Returns the error message, even if the error invalidated the endpoint's database and so was
+ * recorded as a crash.
+ */
 function messageOf(outcome: Outcome): string {
   if (outcome.kind === 'error') return outcome.message
   return outcome.kind === 'unknown' && outcome.isInvalidated ? outcome.detail : ''

@@ -1,7 +1,10 @@
 import type { Concurrent } from '../model/history.js'
 import type { Profile } from '../model/profile.js'
 
-/** A leader that was paused or cut off answers reads as before, until it hears of the next one. */
+/**
+ * Whether reads may have come from a deposed leader. A paused or partitioned leader keeps serving
+ * reads until it learns of its successor.
+ */
 export function mayLeaderBeOld({ clients }: Concurrent, { reads }: Profile): boolean {
   return reads === 'local' && clients.flat().some(({ kind }) => kind === 'fault')
 }

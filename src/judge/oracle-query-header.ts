@@ -1,4 +1,4 @@
-/** Marks a statement that an oracle has added to a plan to show what it found. */
+/** Identifies a query that an oracle added to a plan to demonstrate its finding. */
 export interface Question {
   readonly oracle: string
   /** The oracle's name for what it checks, such as the id of an invariant. */
@@ -7,7 +7,10 @@ export interface Question {
 
 const FIRST_LINE = /^-- asked by the oracle ([\w-]+): ([\w-]+)\n/
 
-/** An ordinary statement behind comments that say who asks and what is right, so that it runs in any SQL shell. */
+/**
+ * Prefixes a query with comments that name the oracle and the expected result. It remains plain SQL
+ * that runs in any shell.
+ */
 export function questionText(
   { oracle, rule }: Question,
   says: readonly string[],
@@ -18,7 +21,7 @@ export function questionText(
   )
 }
 
-/** Reads the comment that `questionText` writes; undefined for any other statement. */
+/** Parses the header that `questionText` writes. Returns undefined for any other statement. */
 export function questionIn(sql: string): Question | undefined {
   const [, oracle, rule] = FIRST_LINE.exec(sql) ?? []
   return oracle !== undefined && rule !== undefined ? { oracle, rule } : undefined

@@ -8,7 +8,7 @@ import type { Mismatch } from '../model/verdict.js'
 import type { Described } from './describe.js'
 import { latestOf } from './waits.js'
 
-/** A statement, or an attempt to connect, which has no `sql`. */
+/** A statement, or a connection attempt if `sql` is absent. */
 interface Request extends Pick<StepRecord, 'session' | 'invokedNs' | 'completedNs'> {
   readonly sql?: string
   readonly outcome: Outcome | undefined
@@ -25,8 +25,9 @@ const STATEMENT_LENGTH_MAX = 200
 const CANNOT_CONNECT_NOW = '57P03'
 
 /**
- * Finds the moment at which a server crashed or froze under concurrent clients. A lost connection alone is no outage, and neither
- * is a refused one: the server may be full. `steps` are those of the plan, before and after its clients.
+ * Detects that a server crashed or froze under concurrent clients. A lost connection alone is not
+ * an outage, and neither is a rejected one, because the server may be full. `steps` are the plan's
+ * own steps before and after the clients.
  */
 export function outageIn(
   events: readonly ClientEvent[],
@@ -38,14 +39,15 @@ export function outageIn(
   if (invalidated || hasNodeFault(events)) return invalidated
   const ofSteps = steps.map((step) => ({ ...step, outcome: step.outcomes.at(-1) }))
   const lastNs = latestOf([...all, ...ofSteps].filter(isAnswered).map((one) => one.completedNs))
-  // A full server keeps its sessions and answers again. A node of a cluster may have been down before the case.
+  // A full server keeps its sessions and responds again later. A cluster node may have been down
+  // before the case started.
   const sinceNs = all.find(isUnanswered)?.completedNs ?? (nodeCount === 1 && lastNs)
   const down = sinceNs && all.find((one) => isDown(one) && one.completedNs > sinceNs)
   if (down) return outage('crash', { code: 'outage-exit', summary: ENDS }, down, all)
   const silent = all.filter((one) => one.completedNs > lastNs)
   const login = silent.find((one) => isLogin(one) && one.invokedNs > lastNs)
   if (!login || !silent.some(isUnanswered)) return undefined
-  // A proxy in front of a server that has ended accepts connections, and closes them.
+  // A proxy in front of a dead server accepts connections and then closes them.
   return silent.some(({ outcome }) => outcome?.kind === 'unknown' && outcome.reason === 'timeout')
     ? outage('hang', { code: 'outage-freeze', summary: FREEZES }, login, all)
     : outage('crash', { code: 'outage-disconnect', summary: CLOSES_ALL }, login, all)
@@ -55,12 +57,12 @@ export function hasNodeFault(events: readonly ClientEvent[]): boolean {
   return events.some((event) => event.kind === 'fault' && event.action !== 'cut')
 }
 
-/** Whether a mismatch is about the whole server, and not about the answer to one statement. */
+/** Whether a mismatch concerns the whole server rather than one statement's result. */
 export function isOutage(mismatch: AnyMismatch): boolean {
   return decodeMismatch(mismatch).code?.startsWith('outage-') === true
 }
 
-/** Without the requests that goldeneye itself has ended. */
+/** Lists the clients' requests, except those that goldeneye itself aborted. */
 function requestsIn(events: readonly ClientEvent[]): readonly Request[] {
   const cutsNs = events.flatMap((event) => (event.kind === 'fault' ? event.invokedNs : []))
   return events.flatMap((event): readonly Request[] => {
@@ -78,7 +80,10 @@ function requestsIn(events: readonly ClientEvent[]): readonly Request[] {
   })
 }
 
-/** The other clients only hear that the database was invalidated before. */
+/**
+ * Finds the statement that invalidated the database. The other clients only learn that it was
+ * invalidated earlier.
+ */
 function invalidationIn(all: readonly Request[]): Mismatch | undefined {
   const cause = all.find(
     ({ outcome }) =>
@@ -114,7 +119,10 @@ function detailOf({ outcome }: Request): string {
   return outcome?.kind === 'unknown' ? outcome.detail : ''
 }
 
-/** Lists the last statement of each session before `proof` if it has no answer: one of them is the likely cause. */
+/**
+ * Builds the mismatch. It lists each session's last statement before `proof` if that went
+ * unanswered, because one of them is the likely cause.
+ */
 function outage(
   mismatch: 'crash' | 'hang',
   described: Described,

@@ -5,7 +5,7 @@ import type { Mismatch } from '../model/verdict.js'
 import { describeOutcome } from './describe.js'
 import { isRefusal } from './error-class.js'
 
-/** Errors that no client treats alike. Within one group servers choose SQLSTATEs in different ways. */
+/** Groups of errors that every client handles differently. Within a group, servers disagree on SQLSTATEs. */
 const GROUPS: Readonly<Partial<Record<ErrorClass, string>>> = {
   parser: 'statement',
   binder: 'statement',
@@ -16,7 +16,7 @@ const GROUPS: Readonly<Partial<Record<ErrorClass, string>>> = {
   constraint: 'constraint',
 }
 
-/** States of the transaction or of the session, with which any statement can fail. */
+/** SQLSTATEs about the transaction or the session, with which any statement can fail. */
 const OF_SESSION = /^(?:08|25|40|57)/
 
 interface Failed {
@@ -25,7 +25,7 @@ interface Failed {
   readonly subject: Failure
 }
 
-/** One SQLSTATE for errors of which clients treat each in another way, which a single error does not show. */
+/** Detects one SQLSTATE being used for errors from different groups, which no single error can reveal. */
 export function oneSqlstate(evidence: Evidence): Mismatch | undefined {
   const first = new Map<string, Failed>()
   for (const failed of failuresOfBoth(evidence)) {

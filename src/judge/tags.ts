@@ -1,4 +1,7 @@
-/** Tags that servers choose differently for one success. COMMIT is not ROLLBACK: it says that rows are stored. */
+/**
+ * Groups of tags that different servers use for the same successful command. COMMIT and ROLLBACK
+ * stay separate, because COMMIT promises that rows were stored.
+ */
 const ALIKE: readonly (readonly string[])[] = [
   ['SELECT', 'CREATE', 'CREATE TABLE', 'CREATE TABLE AS'],
   ['SELECT', 'COPY'],

@@ -5,18 +5,21 @@ import { endOfWrite } from './answered-writes.js'
 export interface Transaction {
   readonly session: string
   readonly steps: StatementOf[]
-  /** `unknown`: it may be there. Whoever reads what it wrote shows that it is. */
+  /** `unknown`: the transaction may have committed. A read of its writes would prove that it did. */
   end: 'committed' | 'failed' | 'unknown'
-  /** Positions among all events, which are in the order of time. Only an acknowledged transaction has an end. */
+  /**
+   * Indices into the chronological list of events. `endedAt` is finite only for an acknowledged
+   * transaction.
+   */
   readonly beganAt: number
   endedAt: number
-  /** The last one before it that was committed in the same connection. */
+  /** The last transaction committed on the same connection before this one. */
   readonly after: Transaction | undefined
 }
 
 export interface StatementOf {
   readonly does: TransactionStep
-  /** Undefined if the client was stopped before it had an answer. */
+  /** Undefined if the client was stopped before the response arrived. */
   said: ClientStatement | undefined
 }
 
@@ -54,7 +57,7 @@ function begin(session: string, beganAt: number, before: Transaction | undefined
   return { session, steps: [], end: 'failed', beganAt, endedAt: Infinity, after }
 }
 
-/** The COMMIT of a transaction that has failed before is answered with the tag ROLLBACK. */
+/** Records how a transaction ended. A COMMIT of an aborted transaction returns the tag ROLLBACK. */
 function end(transaction: Transaction, event: ClientStatement, at: number): void {
   const outcome = event.outcomes.at(-1)
   const isUndone =

@@ -8,14 +8,20 @@ import { splitStatements } from '../sql/split.js'
 import { compareOutcomes } from './compare-outcomes.js'
 import { AS_BAG, type Determined, determinedBy } from './determined/determine.js'
 
-/** One answer of a step. `answers` is how many the step has: a text may hold several statements. */
+/**
+ * Identifies one result of a step. `answers` is the step's number of results, since its text may
+ * hold several statements.
+ */
 export interface AnswerPlace {
   readonly stepIndex: number
   readonly answer: number
   readonly answers: number
 }
 
-/** As strict as the workload, the statement and the reference's answer allow, without what was not repeated. */
+/**
+ * Returns the strictest comparison that the workload, the statement and the reference's result
+ * allow, excluding whatever proved nondeterministic.
+ */
 export function comparisonAt(
   { plan, reference, unrepeated }: Pick<Evidence, 'plan' | 'reference' | 'unrepeated'>,
   place: AnswerPlace,
@@ -26,7 +32,7 @@ export function comparisonAt(
   const { outcomes, allowed } = reference.records[place.stepIndex] ?? {}
   const outcome = outcomes?.[place.answer]
   const { sql } = step.statement
-  // Only the statement that belongs to this answer counts.
+  // In a multi-statement text, use only the statement that produced this result.
   const own = place.answers > 1 ? (splitStatements(sql)[place.answer]?.text ?? sql) : sql
   if (movesSessions && READS_SEARCH_PATH.test(own))
     return { rows: 'columns', because: 'the profile says that the search path may change' }
@@ -39,7 +45,10 @@ const READS_SEARCH_PATH = /\b(?:current_schema|(?:in_)?search_path)\b/i
 
 const NOT_REPEATED = 'the reference itself answers otherwise when it runs the same again'
 
-/** The comparison `none` means that not even the success of the statement is determined. */
+/**
+ * Relaxes a comparison to exclude nondeterministic parts. `none` means that not even the
+ * statement's success is deterministic.
+ */
 function without(
   determined: Determined,
   { columns, beyond }: UnrepeatedAnswer,
@@ -60,17 +69,17 @@ function without(
   return { ...rest, rows, because, columns: rules, ignored }
 }
 
-/** What can be compared after such a change. */
+/** The comparison that remains possible after each kind of variation. */
 const LEFT = { order: 'bag', contents: 'count', number: 'columns', success: 'none' } as const
 
-/** From strict to weak. */
+/** From strictest to weakest. */
 const STRICTNESS = ['ordered', 'ties', 'bag', 'count', 'columns', 'none'] as const
 
 function weaker(one: Determined['rows'], other: Determined['rows']): Determined['rows'] {
   return STRICTNESS.indexOf(one) > STRICTNESS.indexOf(other) ? one : other
 }
 
-/** Rows that are sorted by a column with other values each time are sorted only by the columns before it. */
+/** If a sort key is nondeterministic, the order is determined only by the keys before it. */
 function rowsWithout(determined: Determined, columns: readonly number[]): Determined {
   const { ties } = determined
   if (determined.rows !== 'ties' || !ties) return determined
@@ -85,7 +94,7 @@ function isAt(one: UnrepeatedAnswer, { stepIndex, answer }: Omit<AnswerPlace, 'a
   return one.stepIndex === stepIndex && one.answer === answer
 }
 
-/** Compares two runs of one plan on the reference: which parts of the first the second did not repeat. */
+/** Compares two runs of a plan on the reference and returns the parts that differ between them. */
 export function unrepeatedIn(
   plan: Plan,
   runs: { readonly first: History; readonly again: History },
@@ -111,7 +120,7 @@ interface ChangeSearch {
   readonly profile: Profile
 }
 
-/** The least that must be left out so that both answers agree. */
+/** Finds the least that must be excluded for the two results to match. */
 function changeOf(
   left: Outcome | undefined,
   right: Outcome | undefined,
@@ -129,7 +138,7 @@ function changeOf(
   return [{ ...place, columns, beyond: least < 0 ? 'success' : changes[least] }]
 }
 
-/** The columns that do not hold the same values, in whatever order. Those with a rule of their own are left to it. */
+/** Returns the columns whose values differ, ignoring order. Columns that already have a rule are skipped. */
 function movedColumns(left: Rows, right: Rows, { columns = [] }: Determined): readonly number[] {
   const ruled = new Set(columns.map(({ index }) => index))
   const valuesOf = ({ rows }: Rows, index: number) =>

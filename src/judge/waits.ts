@@ -7,18 +7,18 @@ import { statementKind } from '../sql/statement-kind.js'
 
 export interface ClientWait {
   readonly session: string
-  /** CONNECT, or the kind of the statement: `ATTACH`, `SELECT`. */
+  /** CONNECT, or the statement kind: `ATTACH`, `SELECT`. */
   readonly what: string
-  /** How many statements it was; 0 for a connection. */
+  /** The number of statements in the request, or 0 for a connection attempt. */
   readonly statements: number
   readonly invokedNs: bigint
   readonly completedNs: bigint
-  /** Without the time in which goldeneye itself was busy with something else. */
+  /** The duration, excluding time in which goldeneye itself was busy. */
   readonly ms: number
   readonly outcome: Outcome | undefined
 }
 
-/** Everything that the clients of a group waited for, in the order in which it ended. */
+/** Lists every request that a group of clients waited for, in order of completion. */
 export function waitsOf(events: readonly ClientEvent[], load?: OwnLoad): readonly ClientWait[] {
   const pauses = new Pauses(load?.pauses ?? [])
   return events.flatMap((event): readonly ClientWait[] => {
@@ -33,7 +33,10 @@ export function waitsOf(events: readonly ClientEvent[], load?: OwnLoad): readonl
   })
 }
 
-/** How many statements clients have sent. Those of a pipeline count one by one, whether they were answered or not. */
+/**
+ * Counts the statements that clients sent. Each statement in a pipeline counts, whether or not it
+ * was answered.
+ */
 export function countStatements(events: readonly ClientEvent[]): number {
   let count = 0
   for (const event of events) {
@@ -48,7 +51,10 @@ export function countStatements(events: readonly ClientEvent[]): number {
 class Pauses {
   constructor(private readonly all: OwnLoad['pauses']) {}
 
-  /** The milliseconds of all pauses between two moments. O(log n) and the pauses between them. */
+  /**
+   * Returns the total pause time between two timestamps, in milliseconds. O(log n + k) for k pauses
+   * in the interval.
+   */
   within(fromNs: bigint, toNs: bigint): number {
     let total = 0
     for (let at = this.firstAfter(fromNs); at < this.all.length; at += 1) {
@@ -72,19 +78,22 @@ class Pauses {
   }
 }
 
-/** The last of these moments; 0 if there is none. */
+/** Returns the latest timestamp, or 0 if there is none. */
 export function latestOf(moments: readonly bigint[]): bigint {
   let latest = 0n
   for (const one of moments) if (one > latest) latest = one
   return latest
 }
 
-/** The value below which this share of the numbers is, which are sorted; 0 without numbers. */
+/** Returns the value below which this fraction of the sorted numbers falls, or 0 for an empty list. */
 export function percentile(sorted: readonly number[], share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0
 }
 
-/** The session whose open transaction may block a statement: steps run one at a time, so it cannot end before. */
+/**
+ * Returns a session whose open transaction may block a statement. Steps run one at a time, so that
+ * transaction cannot end first.
+ */
 export function waitsForAnother(
   { subject: { records } }: Evidence,
   stepIndex: number,

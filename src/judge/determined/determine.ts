@@ -12,7 +12,10 @@ import { unstableFunctions, volatileInCondition } from './volatile.js'
 
 export const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
 
-/** As strict as the workload says, or as the text and the reference's answer prove to be right. Asks no database. */
+/**
+ * Decides how strictly to compare a result: as the workload specifies, or else as strictly as the
+ * SQL and the reference's result justify. Runs no queries.
+ */
 export function determinedBy(
   { sql, compare }: Pick<Statement, 'sql' | 'compare'>,
   reference: Outcome | undefined,
@@ -30,7 +33,10 @@ export function determinedBy(
   return determined
 }
 
-/** An answer is judged again for each mismatch of its case, and reading a long statement takes longest. */
+/**
+ * A cache, because a result is judged again for each mismatch in its case, and analyzing a long
+ * statement is the slowest part.
+ */
 const decided = new WeakMap<Rows, { by: readonly unknown[]; determined: Determined }>()
 
 interface WhatIsKnown {
@@ -51,7 +57,10 @@ function rowsDetermined(sql: string, reference: Rows, { functions, allowed }: Wh
   return { ...order, columns, ignored: [...(order.ignored ?? []), ...ignored], allowed }
 }
 
-/** The order among ties alone is left out: their rows are compared with those that may stand there. */
+/**
+ * With the allowed rows known, only the order among ties is ignored. Tied rows are compared with
+ * the rows allowed at their position.
+ */
 function amongParts(order: Determined): Determined {
   if (order.ties) return { ...order, ignored: order.ignored?.filter(({ what }) => what !== AT_CUT) }
   if (order.rows !== 'count') return order
@@ -62,7 +71,7 @@ function amongParts(order: Determined): Determined {
   }
 }
 
-/** A volatile function in a condition makes the number of changed rows unpredictable. */
+/** A volatile function in a condition makes the affected-row count unpredictable. */
 function changesDetermined(sql: string, functions: UnstableFunctions | undefined): Determined {
   const call = volatileInCondition(placedTokens(sql), unstableFunctions(functions))
   if (!call) return AS_BAG
@@ -81,7 +90,10 @@ function orderOf(shape: QueryShape, reference: Rows, hazards: Nondeterminism): D
   return { rows: 'count', because: 'LIMIT without a total order takes any rows' }
 }
 
-/** Which ends of the result LIMIT and OFFSET may have cut. A result shorter than its limit was not cut at the end. */
+/**
+ * Returns which ends of the result OFFSET and LIMIT may have cut off. A result shorter than its
+ * limit is complete at the end.
+ */
 function cutOf({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
   if (!limit) return { first: false, last: false }
   const isFull = limit.count === undefined || rows.length >= limit.count
@@ -119,21 +131,30 @@ function leftOut(rule: CellRule): string {
   return 'the last digits of column'
 }
 
-/** Rows sorted by keys that must be equal place by place; rows with equal keys may come in any order. */
+/** The sort keys must match position by position, while rows with equal keys may come in any order. */
 export interface Ties {
-  /** Indexes of columns, at least one. */
+  /** The column indices of the sort keys. There is at least one. */
   readonly keys: readonly number[]
-  /** Whether OFFSET may cut the first group of equal keys, and LIMIT the last: any rows of these are right. */
+  /**
+   * Whether OFFSET may split the first group of equal keys, and LIMIT the last. Any rows from a
+   * split group are correct.
+   */
   readonly cut: { readonly first: boolean; readonly last: boolean }
 }
 
-/** How much of a result the query determines. `columns`: names and types alone, as even the row count may change. */
+/**
+ * How much of a result the query determines. `columns` means only names and types, because even the
+ * row count may vary.
+ */
 export interface Determined {
   readonly rows: Comparison['rows'] | 'ties' | 'columns'
   readonly because: string
   readonly ties?: Ties
   readonly columns?: readonly ColumnRule[]
   readonly ignored?: readonly Ignored[]
-  /** What else the answer may contain. With it, what the query does not determine is compared, too. */
+  /**
+   * The other rows or values that the result may contain. With them, the nondeterministic parts can
+   * be checked too.
+   */
   readonly allowed?: AllowedRows
 }

@@ -1,12 +1,15 @@
-/** DuckDB's functions by what else than their arguments affects their value, from `duckdb_functions()` of 1.5.6. */
+/**
+ * Classifies the DuckDB functions whose value depends on more than their arguments, based on
+ * `duckdb_functions()` in 1.5.6.
+ */
 
-/** Aggregates that return a list, map or text with its elements in the order of the rows. */
+/** Aggregates that return a list, map or text whose elements are in input order. */
 export const GATHERING: ReadonlySet<string> = new Set([
   ...['list', 'array_agg', 'string_agg', 'group_concat', 'listagg', 'histogram', 'histogram_exact'],
   ...['json_group_array', 'json_group_object'],
 ])
 
-/** Aggregates that return the value of one row where several rows qualify; NULL only where all values are NULL. */
+/** Aggregates that pick one of several qualifying rows. They return NULL only if all values are NULL. */
 export const CHOOSING: ReadonlySet<string> = new Set([
   ...['any_value', 'arg_min', 'arg_max', 'argmin', 'argmax', 'min_by', 'max_by', 'mode'],
 ])
@@ -17,24 +20,33 @@ export const CHOOSING_ANY: ReadonlySet<string> = new Set([
   ...['arg_max_nulls_last'],
 ])
 
-/** Estimates: they depend on hashes, on samples and on the order in which partial results are merged. */
+/**
+ * Approximate aggregates, which depend on hashes, samples and the order in which partial results
+ * are merged.
+ */
 export const ESTIMATING: ReadonlySet<string> = new Set([
   ...['approx_count_distinct', 'approx_quantile', 'approx_top_k', 'reservoir_quantile'],
 ])
 
-/** Functions whose result does not depend on the order of the list that they are given. */
+/** Functions whose result does not depend on the order of their list argument. */
 export const BLIND_TO_ORDER: ReadonlySet<string> = new Set([
   ...['len', 'length', 'array_length', 'list_sort', 'array_sort', 'list_reverse_sort'],
   ...['array_reverse_sort', 'list_max', 'list_min', 'list_unique', 'array_unique', 'list_count'],
   ...['list_contains', 'array_contains', 'list_has', 'cardinality'],
 ])
 
-/** Window functions that number rows or read single rows. Among rows with equal sort keys their value is arbitrary. */
+/**
+ * Window functions that number rows or read a single row. Their value is arbitrary among rows with
+ * equal sort keys.
+ */
 export const POSITIONAL: ReadonlySet<string> = new Set([
   ...['row_number', 'ntile', 'lag', 'lead', 'first_value', 'last_value', 'nth_value'],
 ])
 
-/** The order of additions decides the last bits of a float sum. These bounds, in ULP, are well above it. */
+/**
+ * Tolerances in ULPs. The order of additions affects the last bits of a float sum, and these bounds
+ * are well above that error.
+ */
 export const FLOAT_ULPS: ReadonlyMap<string, number> = new Map([
   ...bounds(16, ['fsum', 'kahan_sum', 'sumkahan', 'favg', 'entropy']),
   ...bounds(256, ['sum', 'avg', 'mean']),
@@ -45,7 +57,10 @@ export const FLOAT_ULPS: ReadonlyMap<string, number> = new Map([
   ...bounds(2 ** 32, ['regr_r2', 'regr_sxy']),
 ])
 
-/** They subtract large powers, so rounding errors have no bound: only NULL or not NULL can be compared. */
+/**
+ * These subtract large powers, so their rounding error is unbounded. Only whether they are NULL can
+ * be compared.
+ */
 export const FLOAT_UNBOUNDED: ReadonlySet<string> = new Set([
   'skewness',
   'kurtosis',
@@ -56,7 +71,10 @@ function bounds(ulps: number, names: readonly string[]): readonly (readonly [str
   return names.map((name) => [name, ulps] as const)
 }
 
-/** Another value at each call. They always count as volatile, whatever `duckdb_functions()` says. */
+/**
+ * Functions that return a different value on each call. They count as volatile whatever
+ * `duckdb_functions()` says.
+ */
 export const VOLATILE: readonly string[] = [
   ...['random', 'uuid', 'gen_random_uuid', 'uuidv4', 'uuidv7', 'setseed', 'current_query_id'],
   ...[
@@ -68,19 +86,25 @@ export const VOLATILE: readonly string[] = [
   ],
 ]
 
-/** One value within a statement, and another in the next one or on the other side. They always count as such. */
+/**
+ * Functions that are constant within a statement but may differ between statements or sides,
+ * whatever `duckdb_functions()` says.
+ */
 export const WITHIN_QUERY: readonly string[] = [
   ...['now', 'today', 'transaction_timestamp', 'get_current_timestamp', 'get_current_time'],
   ...['current_localtime', 'current_localtimestamp', 'txid_current', 'version'],
   ...['current_database', 'current_schemas'],
 ]
 
-/** The same kind of function, written without parentheses. */
+/** Clock functions that are written without parentheses. They are also constant within a statement. */
 export const CLOCK_WORDS: ReadonlySet<string> = new Set([
   ...['current_date', 'current_time', 'current_timestamp', 'localtime', 'localtimestamp'],
 ])
 
-/** Unstable for `duckdb_functions()`, with one right answer here: steps have a total order, and schemas one name. */
+/**
+ * Functions that `duckdb_functions()` calls unstable but that are deterministic here, because steps
+ * are totally ordered and schemas have the same name on both sides.
+ */
 export const DETERMINED_HERE: ReadonlySet<string> = new Set([
   ...['nextval', 'currval', 'current_schema', 'in_search_path', 'error', 'sleep_ms', 'write_log'],
 ])

@@ -35,7 +35,10 @@ interface Hazard {
   readonly isWindow?: boolean
 }
 
-/** In a SELECT item this affects the item's columns; elsewhere it affects the whole result. */
+/**
+ * Finds the sources of nondeterminism in a query. One in a SELECT item affects that item's columns,
+ * and one elsewhere affects the whole result.
+ */
 export function nondeterministicColumns(
   shape: QueryShape,
   reference: Rows,
@@ -151,7 +154,10 @@ function inFloatColumns(columns: readonly Column[], hazard: Hazard) {
   })
 }
 
-/** DISTINCT ON keeps one row of each group. Only the columns of its keys and of the ORDER BY are determined. */
+/**
+ * DISTINCT ON keeps an arbitrary row of each group, so only its key columns and the ORDER BY
+ * columns are deterministic.
+ */
 function distinctOnHazards(shape: QueryShape, reference: Rows): readonly NondeterministicColumn[] {
   if (typeof shape.distinct === 'string') return []
   const terms = [...shape.distinct.on, ...(shape.order ?? []).map(withoutDirection)]
@@ -162,7 +168,10 @@ function distinctOnHazards(shape: QueryShape, reference: Rows): readonly Nondete
   )
 }
 
-/** Proves by the reference's result, if it has every row and the sort columns, that a window's ORDER BY has no ties. */
+/**
+ * Uses the reference's result to prove that a window's ORDER BY has no ties. The result must
+ * contain every row and the sort columns.
+ */
 function windowProof(shape: QueryShape, reference: Rows): IsProvenWindow {
   const hasEveryRow = !shape.limit && !shape.hasQualify && shape.distinct === 'no'
   return (specification) => {

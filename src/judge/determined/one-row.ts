@@ -4,7 +4,7 @@ import { closingOf, type PlacedToken } from './query-tokens.js'
 const AGGREGATES: ReadonlySet<string> = new Set(['COUNT', 'SUM', 'AVG', 'MIN', 'MAX'])
 const MAY_LEAVE_OUT: ReadonlySet<string> = new Set(['GROUP', 'HAVING'])
 
-/** Whether a query is proven to give one row, whatever its tables hold: it has aggregates alone, of all rows. */
+/** Whether a query always returns exactly one row, because it selects only ungrouped aggregates. */
 export function hasOneRow(sql: string): boolean {
   const { tokens, arms, elsewhere, limit, hasQualify } = queryShape(sql)
   const [items] = arms
@@ -14,7 +14,7 @@ export function hasOneRow(sql: string): boolean {
   return !isFiltered && items.every(isAggregate)
 }
 
-/** `count(*)` or `count(*) AS n`, but not `count(*) OVER ()`. */
+/** Matches `count(*)` and `count(*) AS n`, but not `count(*) OVER ()`. */
 function isAggregate(item: readonly PlacedToken[]): boolean {
   const [name, bracket] = item
   if (!name || !AGGREGATES.has(name.word) || bracket?.text !== '(') return false

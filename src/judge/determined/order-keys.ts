@@ -5,7 +5,10 @@ import { isNamedStar, itemNames } from './select-items.js'
 
 type Tokens = readonly PlacedToken[]
 
-/** The leading terms of the last ORDER BY that are columns of the result; undefined where there is none. */
+/**
+ * Returns the leading terms of the final ORDER BY that are result columns, or undefined if there is
+ * no ORDER BY.
+ */
 export function orderKeys(shape: QueryShape, result: Rows) {
   const terms = shape.order?.map(withoutDirection)
   if (!terms || terms.length === 0) return undefined
@@ -20,13 +23,16 @@ export function orderKeys(shape: QueryShape, result: Rows) {
 
 const DIRECTIONS = new Set(['ASC', 'DESC', 'NULLS', 'FIRST', 'LAST', 'ASCENDING', 'DESCENDING'])
 
-/** An ORDER BY term without a trailing `DESC NULLS LAST` or the like. */
+/** Strips a trailing direction such as `DESC NULLS LAST` from an ORDER BY term. */
 export function withoutDirection(term: Tokens): Tokens {
   const end = term.findLastIndex(({ word }) => !DIRECTIONS.has(word))
   return term.slice(0, Math.max(1, end + 1))
 }
 
-/** The index of the one result column that a term refers to: by name, by position, or as `table.column`. */
+/**
+ * Returns the index of the result column that a term unambiguously refers to by name, by position,
+ * or as `table.column`.
+ */
 export function columnOf(term: Tokens, shape: QueryShape, { columns }: Rows): number | undefined {
   const [token, dot, name] = term
   if (!token) return undefined
@@ -48,7 +54,10 @@ function onlyNamed(name: string, columns: Rows['columns']): number | undefined {
   return found.length === 1 ? found[0] : undefined
 }
 
-/** The index of a result column that is a plain column of the table, not an expression with the same name. */
+/**
+ * Returns the index of the result column with this name if it is a plain table column, not an
+ * aliased expression.
+ */
 export function plainColumn(
   name: string,
   shape: QueryShape,

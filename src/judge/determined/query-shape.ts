@@ -3,12 +3,18 @@ import { closingOf, type PlacedToken, placedTokens, splitAtCommas } from './quer
 
 type Tokens = readonly PlacedToken[]
 
-/** What decides how far a statement's result is determined, found by tokens without a full parse. */
+/**
+ * The clauses that decide how deterministic a statement's result is, found from its tokens without
+ * a full parse.
+ */
 export interface QueryShape {
   readonly tokens: Tokens
-  /** The SELECT items of each arm of a UNION or the like; undefined for an arm whose items cannot be found. */
+  /**
+   * The SELECT items of each branch of a set operation. Undefined for a branch whose items cannot
+   * be found.
+   */
   readonly arms: readonly (readonly Tokens[] | undefined)[]
-  /** Whether the arms are joined by UNION ALL only, so that columns are matched by position. */
+  /** Whether the branches are joined only by UNION ALL, so that columns match by position. */
   readonly isUnionAll: boolean
   /** Everything but the SELECT items and the last ORDER BY: WITH, FROM, WHERE, GROUP BY, ... */
   readonly elsewhere: Tokens
@@ -19,11 +25,11 @@ export interface QueryShape {
   readonly hasQualify: boolean
 }
 
-/** `count` is infinite for OFFSET without LIMIT, and undefined where it is not a plain number. */
+/** `count` is infinite for OFFSET without LIMIT, and undefined if it is not a plain number. */
 export interface LimitClause {
   readonly count: number | undefined
   readonly hasOffset: boolean
-  /** The number of rows that are left out first; undefined where it is not a plain number. */
+  /** The number of skipped rows. Undefined if it is not a plain number. */
   readonly offset: number | undefined
   /** From the first word of the clause to the end of the statement. */
   readonly tokens: Tokens
@@ -37,7 +43,10 @@ const ENDS_ITEMS = new Set([
 ])
 const LIMITS = new Set(['LIMIT', 'OFFSET', 'FETCH'])
 
-/** Splits a statement into its clauses. Nothing is guessed: an arm that is not understood is undefined in `arms`. */
+/**
+ * Splits a statement into its clauses. It never guesses: a branch that it cannot analyze is
+ * undefined in `arms`.
+ */
 export const queryShape = cachedByText(shapeOf)
 
 function shapeOf(sql: string): QueryShape {
@@ -69,7 +78,7 @@ function withoutOuterBrackets(tokens: Tokens): Tokens {
   return isEnclosed && tokens.length > 2 ? withoutOuterBrackets(tokens.slice(1, -1)) : tokens
 }
 
-/** The last ORDER BY and LIMIT outside of parentheses; they apply to the whole statement. */
+/** Finds the ORDER BY and LIMIT outside all parentheses, which apply to the whole statement. */
 function tailOf(tokens: Tokens, from: number) {
   const top = tokens[0]?.depth ?? 0
   const find = (matches: (token: PlacedToken, at: number) => boolean): number =>
@@ -85,7 +94,10 @@ function tailOf(tokens: Tokens, from: number) {
   }
 }
 
-/** Tells `LIMIT 3` from a column that is named `limit`, which is followed by a comma, an operator or nothing. */
+/**
+ * Distinguishes `LIMIT 3` from a column named `limit`, which is followed by a comma, an operator or
+ * nothing.
+ */
 function isClause(tokens: Tokens, at: number): boolean {
   const next = tokens[at + 1]
   return next !== undefined && (next.kind !== 'operator' || next.text === '(')

@@ -1,10 +1,10 @@
 import { cachedByText } from '../../sql/cached-by-text.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 
-/** A token with the number of brackets that enclose it. A bracket has the depth of the text outside of it. */
+/** A token with its bracket nesting depth. A bracket itself has the depth of the text around it. */
 export interface PlacedToken extends Token {
   readonly depth: number
-  /** The text in upper case for a word or an operator, else empty. */
+  /** The upper-case text of a word or operator. Empty for other tokens. */
   readonly word: string
 }
 
@@ -45,7 +45,7 @@ export function splitAtCommas(tokens: readonly PlacedToken[]): readonly (readonl
   return lists.filter((list) => list.length > 0)
 }
 
-/** A name as the catalog stores it: without quotes, in lower case. */
+/** Normalizes an identifier for comparison: unquoted and in lower case. */
 export function nameOf(token: Token | undefined): string {
   const text = token?.text ?? ''
   return text

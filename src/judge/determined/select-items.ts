@@ -22,7 +22,7 @@ function isWide(item: Tokens): boolean {
   return item.some(isStar) || item.some(({ word }) => word === 'COLUMNS' || word === 'UNNEST')
 }
 
-/** The result columns of each SELECT item; undefined where that is ambiguous. */
+/** Maps each SELECT item to its result columns. Returns undefined if the mapping is ambiguous. */
 export function columnsOfItems(
   items: readonly Tokens[],
   width: number,

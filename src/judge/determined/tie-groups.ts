@@ -20,7 +20,7 @@ export function tieGroups(
   return groups
 }
 
-/** One text for each row. Two rows have the same text if SQL considers them equal in these columns. */
+/** Returns a function that gives two rows the same key if SQL considers them equal in these columns. */
 export function sortKeys(
   columns: readonly Column[],
   keys: readonly number[],
@@ -50,7 +50,10 @@ function intervalKey(cell: Cell): Cell {
   return String(((months ?? 0n) * 30n + (days ?? 0n)) * MICROS_PER_DAY + (micros ?? 0n))
 }
 
-/** Whether an ORDER BY over columns of the result tells all rows apart. Without proof they are compared as a bag. */
+/**
+ * Whether an ORDER BY on result columns leaves no ties. Without that proof, rows are compared as a
+ * multiset.
+ */
 export function isTotallyOrdered(sql: string, result: Rows): boolean {
   const order = orderKeys(queryShape(sql), result)
   if (!order?.isComplete || result.rows.length < 2) return false

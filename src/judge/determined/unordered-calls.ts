@@ -23,7 +23,10 @@ export interface UnorderedCall {
   readonly isWhole: boolean
 }
 
-/** Whether the ORDER BY of a window gives every row a different sort key. The tokens are those inside of OVER (...). */
+/**
+ * Whether a window's ORDER BY gives every row a distinct sort key. It receives the tokens inside
+ * OVER (...).
+ */
 export type IsProvenWindow = (specification: Tokens) => boolean
 
 export function unorderedCalls(
@@ -81,7 +84,10 @@ function floatRule(
   return ulps === undefined ? undefined : { kind: 'float', rule: { ulps }, ...call }
 }
 
-/** Whether an aggregate sorts its input by the aggregated value, so that ties are equal; WITHIN GROUP always does. */
+/**
+ * Whether an aggregate sorts its input by the aggregated value, so that tied rows are
+ * interchangeable. WITHIN GROUP always does.
+ */
 function orderedInside(tokens: Tokens, open: number, close: number): boolean {
   const inside = tokens.slice(open + 1, close)
   const depth = (tokens[open]?.depth ?? 0) + 1
@@ -97,7 +103,10 @@ function textOf(tokens: Tokens): string {
   return tokens.map(({ text, word }) => word || text).join(' ')
 }
 
-/** The OVER clause that follows a call, maybe behind FILTER. A named window has no specification here. */
+/**
+ * Finds the OVER clause after a call, skipping any FILTER. For a named window, `specification` is
+ * undefined.
+ */
 export function windowBehind(tokens: Tokens, close: number) {
   let at = close + 1
   for (;;) {

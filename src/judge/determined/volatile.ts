@@ -8,13 +8,13 @@ export interface UnstableCall {
   readonly text: string
 }
 
-/** The text of the first call in a statement whose value cannot be compared; undefined if there is none. */
+/** Returns the text of the first call in a statement whose value cannot be compared, if any. */
 export function volatileCall(sql: string, functions?: UnstableFunctions): string | undefined {
   const unstable = unstableFunctions(functions)
   return unstableCall(placedTokens(sql), unstable)?.text
 }
 
-/** The call that is hardest to compare: a volatile one comes first. */
+/** Returns the first volatile call, or else the first call that is constant only within a statement. */
 export function unstableCall(
   tokens: readonly PlacedToken[],
   unstable: UnstableFunctionNames,
@@ -51,7 +51,7 @@ export interface UnstableFunctionNames {
 const namesOf = new WeakMap<UnstableFunctions, UnstableFunctionNames>()
 const NONE_REPORTED: UnstableFunctions = { volatile: new Set(), withinQuery: new Set() }
 
-/** The functions that the two sides report as unstable, and those of the built-in lists. */
+/** Merges the functions that the two sides report as unstable with the built-in lists. */
 export function unstableFunctions(functions = NONE_REPORTED): UnstableFunctionNames {
   const known = namesOf.get(functions) ?? withBuiltIn(functions)
   namesOf.set(functions, known)
@@ -69,7 +69,10 @@ function withBuiltIn(functions: UnstableFunctions): UnstableFunctionNames {
 
 const CONDITIONS = new Set(['WHERE', 'HAVING', 'QUALIFY', 'ON', 'SAMPLE', 'TABLESAMPLE'])
 
-/** The first volatile call after WHERE or another condition: it decides which rows there are, and how many. */
+/**
+ * Returns the first volatile call after WHERE or another condition keyword. Such a call decides
+ * which rows are selected and how many.
+ */
 export function volatileInCondition(
   tokens: readonly PlacedToken[],
   unstable: UnstableFunctionNames,

@@ -10,12 +10,12 @@ export function onlyCount(because: string): Determined {
   return { rows: 'count', because }
 }
 
-/** Compares the columns only, because the number of rows is not determined either. */
+/** Compares only column names and types, because even the row count is nondeterministic. */
 export function onlyColumns(because: string): Determined {
   return { rows: 'columns', because }
 }
 
-/** A volatile or unordered call outside of the SELECT items affects all rows, and perhaps their number. */
+/** A volatile or order-dependent call outside the SELECT items affects all rows, and possibly their count. */
 export function wholeNondeterminism(
   shape: QueryShape,
   unstable: UnstableFunctionNames,
@@ -29,8 +29,8 @@ export function wholeNondeterminism(
   const call = unstableCall(shape.elsewhere, unstable)
   if (call?.kind === 'volatile') {
     const because = `${call.text} gives another value each time`
-    // A volatile value that an INSERT or UPDATE writes does not change how many rows are returned; one in a condition
-    // does.
+    // A volatile value written by INSERT or UPDATE does not change how many rows are returned, but
+    // one in a condition does.
     const isOnlyWritten = CHANGES.has(verb ?? '') && !volatileInCondition(shape.elsewhere, unstable)
     return isOnlyWritten ? onlyCount(because) : onlyColumns(because)
   }
@@ -48,7 +48,10 @@ export function wholeNondeterminism(
 
 const CHANGES = new Set(['INSERT', 'UPDATE', 'MERGE'])
 
-/** `USING SAMPLE 10 ROWS` at the end gives a fixed number of rows; a share, or a sample of one table, does not. */
+/**
+ * A top-level `USING SAMPLE 10 ROWS` returns a fixed number of rows. A percentage, or a sample of
+ * one table, does not.
+ */
 function sampleOf(tokens: Tokens): Determined | undefined {
   const at = tokens.findIndex(
     ({ word }, index) =>
@@ -62,7 +65,7 @@ function sampleOf(tokens: Tokens): Determined | undefined {
   return isShare || !isWholeResult ? onlyColumns(because) : onlyCount(because)
 }
 
-/** Whether a subquery has a LIMIT without an ORDER BY. If it has an ORDER BY, that is assumed to be a total order. */
+/** Whether a subquery has a LIMIT without an ORDER BY. Any ORDER BY is assumed to be a total order. */
 export function innerLimit(tokens: Tokens): boolean {
   return tokens.some((token, at) => {
     if (token.word !== 'LIMIT' || token.depth === 0 || tokens[at + 1]?.kind === 'operator') {

@@ -22,7 +22,10 @@ interface AllowedRules {
   readonly both: ComparableRows
 }
 
-/** Compares what the query leaves open with what the reference would also have answered. */
+/**
+ * Checks the nondeterministic parts of a result against the other results that the reference could
+ * have returned.
+ */
 export function compareAllowed(
   reference: Rows,
   subject: Rows,
@@ -41,7 +44,8 @@ export function compareAllowed(
   const answers = [both.reference, both.subject].map((rows) =>
     unlistedRows(listed, { columns: reference.columns, rows }, comparison.columns),
   )
-  // What the protocol loses of a type may be another part inside of a list. Then the lists prove nothing.
+  // The protocol may lose different details of a type inside a list. If even the reference's rows
+  // do not match the lists, the lists are unusable.
   if (answers[0]?.kind !== 'same') return undefined
   return unlisted(answers[1], values, reference.columns) ?? otherNumbers(both, values, reference)
 }
@@ -51,7 +55,10 @@ interface RowOutsidePart {
   readonly part: AllowedPart
 }
 
-/** The first row that is none of those allowed in its part, or comes more often than there. */
+/**
+ * Returns the first row that is not allowed in its part of the result, or that appears more often
+ * than allowed.
+ */
 export function notAllowed(
   rows: readonly Row[],
   parts: readonly AllowedPart[],
@@ -85,7 +92,10 @@ function outsidePart(
   }
 }
 
-/** Compares rows as a bag, where the cells of some columns must be in the lists of `allowed`. */
+/**
+ * Compares rows as a multiset, requiring the cells of some columns to be among the values listed in
+ * `allowed`.
+ */
 export function unlistedRows(
   allowed: AllowedValues,
   answer: Pick<Rows, 'columns' | 'rows'>,
@@ -121,7 +131,10 @@ function unlisted(
   }
 }
 
-/** Each number is right for its row, but ties may not share one: all numbers together are determined. */
+/**
+ * Checks that the row numbers match as a multiset. Each may be valid for its own row while two tied
+ * rows wrongly share one.
+ */
 function otherNumbers(
   both: ComparableRows,
   { numbering }: AllowedValues,

@@ -10,7 +10,10 @@ function isContainer(column: Column | undefined): boolean {
   return column?.type.kind === 'duckdb' && CONTAINERS.has(parseDuckType(column.type.name).id)
 }
 
-/** The elements of a canonical list or map (values/canonical.ts). Commas inside of an element do not split it. */
+/**
+ * Splits a canonical list or map (see values/canonical.ts) into its elements, ignoring commas
+ * within an element.
+ */
 function elementsOf(canonical: string): readonly string[] {
   const inside = canonical.slice(1, -1)
   if (inside === '') return []
@@ -37,10 +40,13 @@ function endOfQuote(text: string, start: number): number {
   return text.length
 }
 
-/** Values that a rule ignores are replaced, for an exact comparison; columns with a tolerance are in `tolerant`. */
+/**
+ * Rows in which ignored values are replaced by placeholders, so that they can be compared exactly
+ * apart from the `tolerant` columns.
+ */
 export interface RuledRows {
   readonly rows: readonly Row[]
-  /** By column index: the tolerance within which unequal cells still agree. */
+  /** The tolerance within which unequal cells still match, by column index. */
   readonly tolerant: ReadonlyMap<number, Tolerance | ListedValue>
 }
 
@@ -71,7 +77,7 @@ export function applyRules(
   return { rows: ruled, tolerant }
 }
 
-/** Whether two rows agree in the columns that have a tolerance; the caller has compared the other cells. */
+/** Whether two rows match in the columns that have a tolerance. The caller compares the other cells. */
 export function isNear(one: Row, other: Row, tolerant: RuledRows['tolerant']): boolean {
   return [...tolerant].every(([index, rule]) => {
     const [left, right] = [one[index] ?? null, other[index] ?? null]
@@ -80,7 +86,7 @@ export function isNear(one: Row, other: Row, tolerant: RuledRows['tolerant']): b
   })
 }
 
-/** A list of a type that is not known here cannot be taken apart, so every value counts as listed. */
+/** A list of an unknown type cannot be split, so it allows every value. */
 function isListed(list: Cell, cell: Cell, type: DuckType): boolean {
   if (list === null) return cell === null
   return list.startsWith('?') || elementsOf(list).includes(elementText(cell, type))
@@ -103,7 +109,8 @@ function readerOf(rule: CellRule, index: number, columns: readonly Column[]): (r
 
 function asBag(cell: Cell, column: Column | undefined): Cell {
   if (cell === null) return null
-  // Elements in DuckDB's own text may have commas, so it is compared in pieces that any order of the elements gives.
+  // In DuckDB's own text form, elements may contain commas. Sorting the comma-separated pieces is
+  // still independent of the element order.
   if (isContainer(column) && cell.startsWith('?'))
     return cell.replaceAll(/(?<=^\?"[[{]).*(?=[\]}]"(?: as |$))|(?<=" as ).*/gs, (all) =>
       all.split(', ').sort().join(', '),
@@ -112,7 +119,10 @@ function asBag(cell: Cell, column: Column | undefined): Cell {
   return `${cell[0]}${[...elementsOf(cell)].sort().join(', ')}${cell.at(-1)}`
 }
 
-/** A cell that is an element of the list gets the same placeholder on both sides; another stays and differs. */
+/**
+ * Replaces a cell with a placeholder if it is an element of the list column. Any other cell is
+ * kept, and so differs.
+ */
 function asMember(
   row: Row,
   index: number,

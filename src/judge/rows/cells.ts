@@ -8,14 +8,17 @@ import { OID } from '../../types/sql-types.js'
 import { type ColumnLoss, lossesOf, project, projectLoss } from '../../values/compare/projection.js'
 import { columnReader } from '../../values/postgres/column-reader.js'
 
-/** The rows of both sides as canonical text, and what was removed from them. */
+/** Both sides' rows as canonical text, and a list of the details that were removed from them. */
 export interface ComparableRows {
   readonly reference: readonly Row[]
   readonly subject: readonly Row[]
   readonly ignored: readonly Ignored[]
 }
 
-/** What the protocol or the profile loses is removed from both sides. A cell that is no value of its type is marked. */
+/**
+ * Converts both results to canonical text and removes the details that the protocol or the profile
+ * loses. Cells that are invalid for their type are marked.
+ */
 export function comparableRows(
   reference: Rows,
   subject: Rows,
@@ -31,7 +34,7 @@ export function comparableRows(
   }
 }
 
-/** The subject's rows as canonical text, with nothing removed. */
+/** Converts the subject's rows to canonical text without removing anything. */
 export function canonicalRows(subject: Rows, reference: readonly Column[]): readonly Row[] {
   const rows = subject.rows.map((row) => row.slice())
   for (const [index, column] of subject.columns.entries()) {
@@ -62,7 +65,7 @@ interface ColumnLosses {
   readonly ignored: readonly Ignored[]
 }
 
-/** Undefined where nothing is lost, as for most columns and always for a subject that runs in this process. */
+/** Returns undefined if nothing is lost, which is true of most columns and of any in-process subject. */
 function columnLoss(
   reference: Column,
   subject: Column | undefined,
@@ -98,7 +101,10 @@ function reduced(
   return rows.map((row) => row.map((cell, at) => losses[at]?.reduce(cell) ?? cell))
 }
 
-/** Whether any DECIMAL came with its precision, so that one without has lost it. PostgreSQL computes some without. */
+/**
+ * Whether the endpoint sent a precision with any DECIMAL, so that a DECIMAL without one has lost
+ * it. False for PostgreSQL, which omits it for some computed values.
+ */
 export function sendsPrecisions({ records }: History, { sql }: Pick<Profile, 'sql'>): boolean {
   if (sql === 'postgres') return false
   return records.some(({ outcomes }) =>

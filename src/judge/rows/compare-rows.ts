@@ -28,7 +28,7 @@ import { inSentFormats } from './sent-formats.js'
 export interface RowRules {
   readonly comparison: Determined
   readonly profile: Profile
-  /** The endpoint was seen to send the precision of a DECIMAL, so a DECIMAL without one has lost it. */
+  /** The endpoint has been seen to send DECIMAL precisions, so a DECIMAL without one has lost it. */
   readonly hasPrecisions?: boolean
 }
 
@@ -45,7 +45,10 @@ export function compareRows(reference: Rows, subject: Rows, rules: RowRules) {
   return { ...compared, ignored }
 }
 
-/** Of a type that only DuckDB has, several OIDs are right, and only a profile knows which one the endpoint uses. */
+/**
+ * Notes DuckDB-only types that cannot be checked exactly: several OIDs are valid for them, and only
+ * a profile says which one the endpoint uses.
+ */
 function undeclaredTypes(
   reference: readonly Column[],
   subject: readonly Column[],
@@ -59,7 +62,10 @@ function undeclaredTypes(
   return isUndeclared ? [WITHOUT_PROFILE] : []
 }
 
-/** Columns whose type OID is unknown here and that the profile allows. Their text is read as the reference's type. */
+/**
+ * Notes columns with an unknown type OID that the profile allows. Their text is parsed as the
+ * reference's type.
+ */
 function unknownTypes(columns: readonly Column[]): readonly Ignored[] {
   return columns.flatMap(({ name, type }) => {
     const isKnown = type.kind !== 'pg' || type.oid === 0 || pgTypeOf(type.oid) !== undefined
@@ -94,17 +100,20 @@ function compareColumns(reference: readonly Column[], subject: readonly Column[]
   return undefined
 }
 
-/** The rows of a COPY have no column names and types. */
+/** COPY results have no column names or types. */
 export function isUndescribed({ name, type }: Column): boolean {
   return type.kind === 'pg' && type.oid === 0 && name === ''
 }
 
-/** DuckDB names `SELECT 1` by its value, and invents names such as `count_star()` that differ between builds. */
+/**
+ * Whether the user wrote a column's name. DuckDB names `SELECT 1` after its value, and generates
+ * names such as `count_star()` that differ between builds.
+ */
 export function isWrittenName(name: string): boolean {
   return !/[()"']| COLLATE |^[\d.]+$/.test(name)
 }
 
-/** Of a right type with a wrong modifier. */
+/** Detects a correct type with a modifier that clients would misread. */
 export function misreadColumn({ name, type: left }: Column, { type: right }: Column) {
   if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
   const misread = misreadModifier(parseDuckType(left.name), right.oid, right.modifier)
@@ -114,7 +123,7 @@ export function misreadColumn({ name, type: left }: Column, { type: right }: Col
   return difference('type', { code: 'wrong-type-modifier', summary }, [left.name, said])
 }
 
-/** Describes a wrong column type and what clients make of it; undefined if the type is right. */
+/** Describes a wrong column type and how clients would read it. Returns undefined if the type is correct. */
 function typeFault(reference: Column, subject: Column, rules: RowRules): Described | undefined {
   const summary = `column ${reference.name} has another type`
   const wrong: Described = { code: 'wrong-column-type', summary }
@@ -135,13 +144,16 @@ function typeFault(reference: Column, subject: Column, rules: RowRules): Describ
     : undefined
 }
 
-/** PostgreSQL's type by which clients parse a column; text for an OID that they do not know. */
+/** Returns the PostgreSQL type as which clients parse a column, or text for an unknown OID. */
 function readAs(oid: number): string {
   const type = pgTypeOf(oid)
   return type ? `${type.kind}${type.isArray ? '[]' : ''}` : 'text'
 }
 
-/** An endpoint may send another format than it says or was asked for. Wrong values in that format come first. */
+/**
+ * An endpoint may send a different format (text or binary) than it declared or was asked for. Wrong
+ * values in the actual format are reported before the wrong format.
+ */
 function compareInSentFormat(reference: Rows, subject: Rows, rules: RowRules) {
   const compared = compareContents(reference, subject, rules)
   const sent = compared.difference ? inSentFormats(subject, reference) : subject
@@ -258,7 +270,10 @@ function difference(
   return { mismatch, ...described, reference: reference ?? '', subject: subject ?? '' }
 }
 
-/** Keys must be equal place by place, rows with equal keys as a bag. Of a group that LIMIT may cut, only keys count. */
+/**
+ * Compares sort keys position by position, and rows with equal keys as a multiset. In a group that
+ * LIMIT or OFFSET may split, only the keys are compared.
+ */
 function matchInTies(
   reference: readonly Row[],
   subject: readonly Row[],

@@ -11,10 +11,10 @@ import { inSentFormats } from './sent-formats.js'
 
 export const PARTNERS_MAX = 200
 
-/** The number of more ordinary rows that are tried in place of the first wrong row. */
+/** How many rows with more ordinary values are tried in place of the first wrong row. */
 const CANDIDATES_MAX = 20
 
-/** The cells that differ in the pair of rows that `firstPair` chooses. */
+/** Returns the cells that differ in the pair of rows that `pickRowPair` chooses. */
 export function differingCells(
   reference: Outcome | undefined,
   subject: Outcome | undefined,
@@ -22,7 +22,7 @@ export function differingCells(
 ) {
   if (reference?.kind !== 'rows' || subject?.kind !== 'rows') return []
   if (reference.columns.length !== subject.columns.length) return []
-  // Beside a wrong value, a column that only came in the wrong format is not the one that is meant.
+  // Prefer a wrong value to a column that merely arrived in the wrong format.
   const sent = inSentFormats(subject, reference)
   const wrong = sent === subject ? [] : firstCells(reference, sent, types)
   return wrong.length > 0 ? wrong : firstCells(reference, subject, types)
@@ -37,8 +37,9 @@ function firstCells(reference: Rows, subject: Rows, types: Profile['types']) {
 }
 
 /**
- * The wrong row to show first, and the subject's most similar row; a missing row is empty. The first wrong cell determines the
- * symptom, and so the finding's id. Of the rows with that symptom, the one with the most ordinary value is chosen.
+ * Picks the wrong row to show first, and the subject's most similar row. A missing row is empty.
+ * The first wrong cell determines the symptom, and so the finding's id. Among the rows with that
+ * symptom, the one with the most ordinary value is chosen.
  */
 export function firstPair(
   { onlyReference, onlySubject }: RowDiff & { readonly kind: 'content' },
@@ -63,7 +64,10 @@ export function firstPair(
   return first
 }
 
-/** The first column in which two rows differ, and how. Undefined for a truncated text, whose length is part of the finding's id. */
+/**
+ * Returns the first column in which two rows differ, and the symptom. Returns undefined for
+ * truncated text, whose length is part of the finding's id.
+ */
 function findSymptom(
   [row, partner]: readonly [Row, Row],
   columns: readonly Column[],
@@ -76,7 +80,10 @@ function findSymptom(
   return { at, key: JSON.stringify([at, difference]) }
 }
 
-/** A cell that clients misread counts as the value that it means. One that cannot be read may be any value, so it counts half. */
+/**
+ * Returns the row most similar to `row`. A cell that clients misread counts as its intended value.
+ * An unreadable cell could be any value, so it counts half.
+ */
 export function mostAlike(row: Row, others: readonly Row[], columns: readonly Column[]) {
   const types = columns.map(({ type }) => type.kind === 'duckdb' && anyDuckType(type.name))
   const likeness = (cell: Cell, at: number) => {

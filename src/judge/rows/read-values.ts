@@ -3,7 +3,7 @@ import type { Cell, Column, DeclaredType, Outcome, Rows } from '../../model/outc
 import { cellDecoder } from '../../values/postgres/column-reader.js'
 import { DecodeError, duckTypeOfOid, wireCanonical } from '../../values/postgres/wire-canonical.js'
 
-/** The evidence as people read it: values are text in one form, whether they came as text or in binary. */
+/** Decodes all values in the evidence to one readable text form, whether they arrived as text or binary. */
 export function withValues(evidence: Evidence): Evidence {
   const [reference, subject] = [evidence.reference, evidence.subject].map(historyWithValues)
   return { ...evidence, reference: reference as History, subject: subject as History }
@@ -29,11 +29,11 @@ function rowsWithValues(answer: Rows): Rows {
   }
 }
 
-/** Undefined for a column that stays as it came: because its type is not known, or a cell is no value of it. */
+/** Decodes a column. Returns undefined to leave it unchanged if its type is unknown or a cell is invalid. */
 function valuesOf({ type }: Column, rows: Rows['rows'], at: number): readonly Cell[] | undefined {
   if (type.kind === 'duckdb') return undefined
   const duckType = duckTypeOfOid(type.oid, type.modifier)
-  // Only the type of a numeric without precision is none of DuckDB's.
+  // Only a numeric without precision has no corresponding DuckDB type.
   const read = duckType ? cellDecoder(duckType, type) : (cell: string) => readAs(cell, type)
   const values = rows.map((row) => {
     const cell = row[at] ?? null
@@ -42,7 +42,7 @@ function valuesOf({ type }: Column, rows: Rows['rows'], at: number): readonly Ce
   return values.includes(undefined) ? undefined : (values as readonly Cell[])
 }
 
-/** Undefined where the cell is no value of the type, or the type is unknown. */
+/** Returns undefined if the cell is invalid for the type, or the type is unknown. */
 export function readAs(cell: string, type: DeclaredType): string | undefined {
   try {
     return wireCanonical(cell, type) ?? undefined

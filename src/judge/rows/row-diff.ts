@@ -1,6 +1,6 @@
 import type { Row } from '../../model/outcome.js'
 
-/** How two lists of rows differ: rows that only one side has, or equal rows in another order. */
+/** How two lists of rows differ: rows that only one side has, or the same rows in a different order. */
 export type RowDiff =
   | { readonly kind: 'same' }
   | { readonly kind: 'order'; readonly rowIndex: number }
@@ -15,7 +15,7 @@ export function diffRows(
   subject: readonly Row[],
   ordered: boolean,
 ): RowDiff {
-  // Equal answers, which most are, need no text for each row. That counts for answers of many rows or long cells.
+  // Fast path: most results are equal, and serializing every row is costly for many rows or long cells.
   if (
     reference.length === subject.length &&
     reference.every((row, at) => isSameRow(row, subject[at]))
@@ -36,7 +36,7 @@ export function isSameRow(one: Row, other: Row | undefined): boolean {
   return one.length === other?.length && one.every((cell, at) => cell === other[at])
 }
 
-/** A text that is the same for two rows exactly when their cells are equal. */
+/** Returns a key that is the same for two rows exactly when their cells are equal. */
 export function rowKey(row: Row): string {
   return JSON.stringify(row)
 }

@@ -8,7 +8,10 @@ type Tolerant = RuledRows['tolerant']
 /** Larger groups are compared exactly, because pairing them would take too long. */
 export const MATCHED_ROWS_MAX = 500
 
-/** Compares rows as bags or in order, with tolerances; the other rules have been applied. */
+/**
+ * Compares rows in order or as multisets, with tolerances. The caller must have applied all other
+ * cell rules.
+ */
 export function matchRows(
   reference: readonly Row[],
   subject: readonly Row[],

@@ -3,7 +3,10 @@ import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { sentBytes, sentText } from '../../values/postgres/cell-encoding.js'
 import { cellDecoder } from '../../values/postgres/column-reader.js'
 
-/** Gives a column the other format, text or binary, if more of its cells are right in that one, or only there all are readable. */
+/**
+ * Infers the format (text or binary) that each column really arrived in. It switches to the other
+ * format if more cells match there, or if only there all cells are readable.
+ */
 export function inSentFormats(subject: Rows, reference: Rows): Rows {
   const columns = subject.columns.map((column, at) => {
     const type = reference.columns[at]?.type
@@ -20,7 +23,7 @@ export function inSentFormats(subject: Rows, reference: Rows): Rows {
   return { ...subject, columns, rows }
 }
 
-/** A cell in the other format than its column declares. */
+/** Reinterprets a cell in the opposite format to the one its column declares. */
 function recoded(cell: string, told: DeclaredType): string {
   return told.kind === 'pg' && told.format === 'binary'
     ? sentText(cell, told)
@@ -33,7 +36,8 @@ function sentType(
   { cells, right }: { readonly cells: readonly string[]; readonly right: ReadonlySet<Cell> },
 ): DeclaredType {
   const other = { ...told, format: told.format === 'binary' ? undefined : ('binary' as const) }
-  // Any four characters are a number in binary, too, so being readable is not enough: the text `+Inf` would be read as 7e-13.
+  // Being readable is not enough, because any four characters also form a binary number: the text
+  // `+Inf` would read as 7e-13.
   const isText = cells.every((cell) => /^[ -~]+$/.test(cell))
   const fitOf = (from: typeof told) => {
     const read = cellDecoder(type, from)

@@ -37,7 +37,7 @@ function finite(cell: string): number | undefined {
   return Number.isFinite(value) && !Object.is(value, -0) ? value : undefined
 }
 
-/** The distance between two doubles in units in the last place (ULP): 0 for equal ones, 1 for neighbours. */
+/** The distance between two doubles in units in the last place (ULP): 0 if equal, 1 if adjacent. */
 export function ulpsBetween(one: number, other: number): bigint {
   const distance = place(one) - place(other)
   return distance < 0n ? -distance : distance

@@ -3,24 +3,24 @@ import type { AttemptEnd, ClientEvent, ClientStatement, Committed } from '../../
 /** One transaction of a client, assembled from the client's notes and statements. */
 export interface Attempt {
   readonly session: string
-  /** One word for what it writes; empty if it ended before it wrote. */
+  /** A one-word label for its write. Empty if it ended before writing. */
   readonly what: string
   /** 0 for the first attempt at an operation; each retry adds one. */
   readonly attempt: number
-  /** The position of the commit whose result it reads; undefined if it ended before it read. */
+  /** The position of the commit whose state it read. Undefined if it ended before reading. */
   readonly position: number | undefined
   /** The commit that it made or tried to make. */
   readonly write: Committed | undefined
   readonly statements: readonly ClientStatement[]
   /** The number of statements before the first one that writes. */
   readonly readCount: number
-  /** Undefined if the client was stopped in the middle of it. */
+  /** Undefined if the client was stopped mid-transaction. */
   readonly end: AttemptEnd | undefined
   readonly beganNs: bigint
   readonly endedNs: bigint
 }
 
-/** Whether the clients of a run made such transactions, so that their commits have an order. */
+/** Whether the clients of a run recorded any attempts, so that their commits have an order. */
 export function hasAttempts(clients: readonly (readonly ClientEvent[])[]): boolean {
   return clients.some((events) =>
     events.some((event) => event.kind === 'note' && event.note.kind === 'begin'),
@@ -82,7 +82,10 @@ export interface TellsOrder {
   readonly commits: readonly Committed[]
 }
 
-/** The reported order with the newest commit: what is missing there is missing everywhere. */
+/**
+ * Returns the reported order with the newest commit. A commit that is missing from it is missing
+ * everywhere.
+ */
 export function newestOrder(orders: readonly TellsOrder[]): TellsOrder | undefined {
   const last = ({ commits }: TellsOrder) =>
     commits.reduce((most, { position }) => Math.max(most, position), -1)

@@ -2,21 +2,21 @@ import type { Committed } from '../../model/client.js'
 import { groupBy } from '../../model/group-by.js'
 import type { Attempt, TellsOrder } from './attempts.js'
 
-/** What is wrong with an order of commits, or with the acknowledgements that clients received. */
+/** A problem with the commit order, or with the acknowledgments that clients received. */
 export type OrderFault =
   /** No node could report the order. */
   | { readonly kind: 'unread' }
   | { readonly kind: 'same-position'; readonly position: number; readonly keys: readonly string[] }
   | { readonly kind: 'twice'; readonly key: string; readonly positions: readonly number[] }
   | { readonly kind: 'gap'; readonly position: number }
-  /** A commit was acknowledged, but it is missing. */
+  /** An acknowledged commit is missing. */
   | {
       readonly kind: 'lost'
       readonly key: string
       readonly position: number
       readonly found: string | undefined
     }
-  /** A commit was acknowledged at one position, but it has another. */
+  /** A commit was acknowledged at one position but is stored at a different one. */
   | {
       readonly kind: 'moved'
       readonly key: string
@@ -28,18 +28,24 @@ export type OrderFault =
   /** A client read the state after a commit that does not exist. */
   | { readonly kind: 'vanished'; readonly position: number; readonly session: string }
   | { readonly kind: 'foreign'; readonly key: string | null; readonly position: number }
-  /** `later` began after `earlier` had been acknowledged, but it comes before it in the order. */
+  /** `later` began after `earlier` was acknowledged, but precedes it in the order. */
   | { readonly kind: 'real-time'; readonly earlier: Committed; readonly later: Committed }
 
 /** The position of the state that existed before the clients started. */
 export const FIRST_POSITION = 0
 
-/** Whether the endpoint is at fault. The others only mean that the run has no usable serial order. */
+/**
+ * Whether the problem is the endpoint's fault. The other problems only mean that the run has no
+ * usable serial order.
+ */
 export function isWrong({ kind }: OrderFault): boolean {
   return kind !== 'unread' && kind !== 'foreign' && kind !== 'real-time' && kind !== 'gap'
 }
 
-/** The worst first; empty where the commits can be replayed in this order. O(n log n). */
+/**
+ * Lists the problems, most severe first. An empty list means that the commits can be replayed in
+ * this order. O(n log n).
+ */
 export function faultsOf(
   order: TellsOrder | undefined,
   attempts: readonly Attempt[],
@@ -60,7 +66,10 @@ export function faultsOf(
   return faults.sort((a, b) => Number(isWrong(b)) - Number(isWrong(a)))
 }
 
-/** Two commits that were acknowledged for one position: both are promises, so this is wrong in any order. */
+/**
+ * Finds two commits that were acknowledged for the same position, which is wrong whatever the
+ * stored order.
+ */
 function toldTwice(writers: readonly Attempt[]): readonly OrderFault[] {
   const acks = writers.flatMap(({ write, end }) => (write && end === 'committed' ? [write] : []))
   return samePosition(acks)
@@ -81,7 +90,7 @@ function twiceIn(commits: readonly Committed[]): readonly OrderFault[] {
   return [
     ...samePosition(commits),
     ...[...keys].flatMap(([key, same]): readonly OrderFault[] => {
-      // Where two commits share a position, the query returns their rows in every combination.
+      // If two commits share a position, the query returns their rows in every combination.
       const positions = [...new Set(same.map(({ position }) => position))]
       return positions.length > 1 ? [{ kind: 'twice', key: key ?? '', positions }] : []
     }),
@@ -142,7 +151,10 @@ function gapsIn(commits: readonly Committed[]): readonly OrderFault[] {
   return []
 }
 
-/** The first pair against real time: one began after the other was acknowledged, but comes before it. */
+/**
+ * Finds the first real-time violation: a commit that began after another was acknowledged, but
+ * precedes it in the order.
+ */
 function againstTime(
   commits: readonly Committed[],
   writers: readonly Attempt[],
@@ -162,13 +174,13 @@ function againstTime(
   return []
 }
 
-/** An attempt that read a state older than a commit that had been acknowledged before the attempt began. */
+/** An attempt that missed a commit that was acknowledged before the attempt began. */
 export interface StaleRead {
   readonly attempt: Attempt
   readonly newest: Committed
 }
 
-/** Every stale read, in the order in which the attempts began. O(n log n). */
+/** Lists all stale reads, in the order in which the attempts began. O(n log n). */
 export function staleReads(attempts: readonly Attempt[]): readonly StaleRead[] {
   const acks = attempts
     .filter(({ write, end }) => write !== undefined && end === 'committed')

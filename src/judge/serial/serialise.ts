@@ -10,14 +10,20 @@ import { classesOf } from '../error-class.js'
 import { type Attempt, attemptsOf, newestOrder, ordersIn, type TellsOrder } from './attempts.js'
 import { faultsOf } from './order.js'
 
-/** A step of the serial plan with the subject's answer; `position` is that of the commit whose result it reads. */
+/**
+ * A step of the serial plan with the subject's result. `position` is that of the commit whose state
+ * it reads.
+ */
 interface SerialStep {
   readonly step: Step
   readonly record: Omit<StepRecord, 'stepIndex'>
   readonly position: number | undefined
 }
 
-/** Puts the clients' transactions into the order of their commits. Without one, only the steps before them remain. */
+/**
+ * Arranges the clients' transactions in commit order. If there is no usable order, only the steps
+ * before the clients remain.
+ */
 export function serialise(plan: Plan, { records, clients = [] }: History) {
   const order = newestOrder(clients.flatMap(ordersIn))
   const groups = clients.map(attemptsOf)
@@ -57,10 +63,13 @@ function factsIn(events: readonly ClientEvent[]): readonly string[] {
 /** How much of an attempt is replayed. */
 type Again = 'wholly' | 'its reads' | { readonly not: string }
 
-/** SQLSTATEs of a transaction that lost a conflict with another one, or that had failed before. */
+/** SQLSTATEs of a transaction that lost a conflict or was already aborted. */
 const LOST_STATES = new Set([...RACE_SQLSTATES, '40P01', '25P02'])
 
-/** In the order of the positions that they read, each winner last. The writes of a lost conflict are not replayed. */
+/**
+ * Orders the attempts by the position that they read, with each position's winner last. The writes
+ * of an attempt that lost a conflict are not replayed.
+ */
 function transactions(
   attempts: readonly Attempt[],
   order: TellsOrder,
@@ -117,7 +126,7 @@ function lostAgainstAnother({ statements }: Attempt): boolean {
   const last = statements.at(-1)?.outcomes.at(-1)
   if (last?.kind !== 'error') return true
   const isClass = last.errorClass === 'constraint' || last.errorClass === 'transaction'
-  // Where the endpoint does not tell kinds of errors apart, clients go by the message.
+  // If the endpoint does not distinguish error classes, clients rely on the message.
   const isSaid = classesOf(last).length === 0 && isToldToRetry(last.message)
   return isClass || isSaid || LOST_STATES.has(last.sqlstate ?? '')
 }
@@ -129,7 +138,7 @@ function isCommit({ statement: { sql } }: ClientStatement): boolean {
 function transaction(attempt: Attempt, how: 'wholly' | 'its reads', hasWon: boolean): SerialStep[] {
   const { session, statements, readCount, endedNs, position = 0 } = attempt
   const sent = how === 'wholly' ? statements.filter(isSaid) : statements.slice(0, readCount)
-  // A COMMIT that failed is not replayed, because it must not succeed on the reference.
+  // A failed COMMIT is not replayed, because it must not succeed on the reference.
   function isSaid(one: ClientStatement): boolean {
     return hasWon || attempt.write === undefined || !isCommit(one)
   }
@@ -141,7 +150,7 @@ function transaction(attempt: Attempt, how: 'wholly' | 'its reads', hasWon: bool
   const isUntold = sent.reduce((was, one) => isUntoldAfter(was, one.statement.sql, one), false)
   if (hasWon || (sent.at(-1)?.status === 'I' && !isUntold)) return said
   const step: Step = { kind: 'statement', session, statement: statement('ROLLBACK') }
-  // The client's own transaction ended by its failure, or by a ROLLBACK that is not recorded with the attempt.
+  // The client's own transaction ended with its failure, or with a ROLLBACK that is not part of the attempt.
   const record = { session, invokedNs: endedNs, completedNs: endedNs, ...ROLLED_BACK }
   return [...said, { step, record, position }]
 }
@@ -151,7 +160,7 @@ const ROLLED_BACK: Reply = {
   status: 'I',
 }
 
-/** A COMMIT without an answer has succeeded if its commit is in the order. */
+/** An unanswered COMMIT succeeded if its commit is in the order. */
 function decided({ outcomes, status }: Reply): Reply {
   const isOpen = outcomes.at(-1)?.kind === 'unknown'
   if (!isOpen) return { outcomes, status }

@@ -11,13 +11,16 @@ import { hasOnlyEqualTies } from './equal-ties.js'
 import { type AskReference, rowsAroundCut, rowsOfDistinctOn } from './ties.js'
 import { valuesToChooseFrom } from './values.js'
 
-/** A query that may be sent again: it is one SELECT, and its answer was read whole. */
+/** Whether the query can be rerun: it is a single SELECT whose result was read completely. */
 function mayAskAgain({ sql, compare, wire }: Statement): boolean {
   const isPart = wire?.abandon || wire?.describeOnly || wire?.cancelAfterMs !== undefined
   return !compare && !isPart && statementKind(sql) === 'SELECT' && splitStatements(sql).length === 1
 }
 
-/** What else would be a right answer where the query determines none; undefined where that cannot be found out. */
+/**
+ * Asks the reference which other results would be correct for a nondeterministic query. Returns
+ * undefined if that cannot be determined.
+ */
 export async function allowedRows(
   statement: Statement,
   reference: Outcome | undefined,
@@ -52,12 +55,18 @@ function isCut({ limit }: QueryShape, { rows }: Rows): boolean {
   return limit !== undefined && (limit.hasOffset || rows.length >= (limit.count ?? 0))
 }
 
-/** Undefined where the reference's own answer is not allowed, as when a view draws other values each time. */
+/**
+ * Returns undefined if the reference's own result is not among the allowed rows, for example
+ * because a view returns random values.
+ */
 function checked(parts: readonly AllowedPart[], reference: Rows): AllowedRows | undefined {
   return notAllowed(reference.rows, parts) ? undefined : { parts }
 }
 
-/** The function for the execution of a plan, with the functions that either side calls unstable. */
+/**
+ * Binds `allowedRows` to the functions that either side reports as unstable, for use while
+ * executing a plan.
+ */
 export function allowedRowsFinder(functions: UnstableFunctions | undefined) {
   return (statement: Statement, reference: Outcome | undefined, ask: AskReference) =>
     allowedRows(statement, reference, { ask, functions })

@@ -6,7 +6,7 @@ import { itemNames } from '../select-items.js'
 
 type Tokens = readonly PlacedToken[]
 
-/** The text of neighbouring tokens as it was written; empty for none. */
+/** Returns the source text of consecutive tokens, or an empty string if there are none. */
 export function textOf(sql: string, tokens: Tokens): string {
   const [first, last] = [tokens[0], tokens.at(-1)]
   return first && last ? sql.slice(first.start, endOf(last)) : ''
@@ -16,14 +16,17 @@ function endOf({ start, text }: PlacedToken): number {
   return start + text.length
 }
 
-/** A query as a subquery, and how its terms are written outside of it. */
+/** A query rewritten as a subquery, and how the outer query refers to its terms. */
 export interface Subquery {
-  /** It stands after FROM. Its columns are named c1, c2, ... */
+  /** The text to put after FROM. Its columns are named c1, c2 and so on. */
   readonly sql: string
   readonly terms: readonly string[]
 }
 
-/** A query without DISTINCT ON, ORDER BY and LIMIT, with their terms as columns; undefined if that would change it. */
+/**
+ * Strips DISTINCT ON, ORDER BY and LIMIT from a query and exposes their terms as columns. Returns
+ * undefined if that would change its meaning.
+ */
 export function asSubquery(
   sql: string,
   shape: QueryShape,
@@ -44,7 +47,10 @@ export function asSubquery(
   return { sql: `(${text}\n) AS goldeneye_q(${columns.join(', ')})`, terms: names }
 }
 
-/** The text up to ORDER BY or LIMIT, without DISTINCT ON, and with further columns behind the SELECT items. */
+/**
+ * Returns the text before ORDER BY or LIMIT, without DISTINCT ON and with extra columns after the
+ * SELECT items.
+ */
 function body(sql: string, shape: QueryShape, hidden: readonly string[]): string {
   const { tokens } = shape
   const start = tokens[0]?.start ?? 0
@@ -75,7 +81,10 @@ function distinctOnOf({ tokens }: QueryShape) {
   return { from: tokens[at]?.start ?? 0, to: close ? endOf(close) : 0 }
 }
 
-/** Whether further SELECT items change no rows and mean the same: in ORDER BY, an alias comes before a column. */
+/**
+ * Whether the terms can be added as SELECT items without changing the rows or their meaning. In
+ * ORDER BY, an alias takes precedence over a column.
+ */
 function canAddColumns(sql: string, shape: QueryShape, terms: readonly Tokens[]): boolean {
   const [items] = shape.arms
   const last = items?.at(-1)?.at(-1)

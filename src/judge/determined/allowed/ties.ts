@@ -6,10 +6,10 @@ import type { QueryShape } from '../query-shape.js'
 import { sortKeys, tieGroups } from '../tie-groups.js'
 import { asSubquery } from './query-text.js'
 
-/** Sends a query to the reference; undefined where it does not answer with rows. */
+/** Runs a query on the reference. Returns undefined if it does not return rows. */
 export type AskReference = (sql: string) => Promise<Rows | undefined>
 
-/** The most rows that are read to know what an answer may contain. */
+/** The maximum number of rows read to find out what a result may contain. */
 export const ALLOWED_ROWS_MAX = 10_000
 
 interface Cut {
@@ -18,7 +18,10 @@ interface Cut {
   readonly reference: Rows
 }
 
-/** The rows from which LIMIT and OFFSET take theirs, by equal sort keys; undefined where there are too many. */
+/**
+ * Returns the rows that LIMIT and OFFSET may choose from, grouped by equal sort keys, or undefined
+ * if there are too many.
+ */
 export async function rowsAroundCut(
   cut: Cut,
   ask: AskReference,
@@ -42,12 +45,15 @@ export async function rowsAroundCut(
   return partsByRank(answer.rows, { offset, reference })
 }
 
-/** `ORDER BY ALL DESC` has directions, too, but only equality counts for ties. */
+/** Also true for `ORDER BY ALL DESC`, because the direction does not affect ties. */
 function isOrderByAll({ order }: QueryShape): boolean {
   return order?.length === 1 && order[0]?.[0]?.word === 'ALL'
 }
 
-/** Whether the rows next to the answer have other sort keys. This cheap query spares the one for all ties. */
+/**
+ * Whether the rows just before and after the result have different sort keys. If so, this cheap
+ * query saves fetching all ties.
+ */
 async function isBetweenTies({ sql, shape, reference }: Cut, offset: number, ask: AskReference) {
   const order = orderKeys(shape, reference)
   const limit = shape.limit?.tokens[0]
@@ -63,13 +69,13 @@ async function isBetweenTies({ sql, shape, reference }: Cut, offset: number, ask
   return !isCutBefore && (keys.length < count || keys.at(-1) !== keys.at(-2))
 }
 
-/** No tie is cut, so the answer has all rows of each. */
+/** Groups the result's own rows. No tie group is split, so the result contains each group completely. */
 function ownTies({ shape, reference }: Cut): readonly AllowedPart[] {
   const groups = tieGroups(reference, orderKeys(shape, reference)?.keys ?? [])
   return groups.map(({ from, to }) => ({ from, to, rows: reference.rows.slice(from, to) }))
 }
 
-/** The rank of a row is the place of the first row of its tie, counted from 1. */
+/** Groups rows by their rank, which is the one-based position of the first row of their tie group. */
 function partsByRank(
   rows: readonly Row[],
   { offset, reference }: { readonly offset: number; readonly reference: Rows },
@@ -82,7 +88,7 @@ function partsByRank(
   })
 }
 
-/** The rows of which DISTINCT ON takes one from each group: those that come first in their group. */
+/** Returns the rows that DISTINCT ON may choose from: those tied for first place in their group. */
 export async function rowsOfDistinctOn(
   { sql, shape, reference }: Cut,
   ask: AskReference,

@@ -5,17 +5,17 @@ import { textOf } from './query-text.js'
 
 type Tokens = readonly PlacedToken[]
 
-/** An expression in place of a call, whose value is the list of all values that the call may return. */
+/** An expression that replaces a call and evaluates to the list of all values that the call may return. */
 export interface ValueList {
   readonly sql: string
-  /** The tokens that it replaces, with FILTER and OVER. */
+  /** The replaced tokens, including FILTER and OVER. */
   readonly call: Tokens
-  /** The number of rows from which it is made, as an expression; absent where the answer has as many. */
+  /** An expression for the number of input rows. Absent if that equals the number of result rows. */
   readonly size?: string
   readonly isNumbering?: true
 }
 
-/** Undefined where the item does not begin with a call that is known here. */
+/** Returns undefined if the item does not start with a supported call. */
 export function valueListOf(sql: string, item: Tokens): ValueList | undefined {
   const name = item[0]?.text.toLowerCase() ?? ''
   if (item[1]?.text !== '(') return undefined
@@ -76,7 +76,10 @@ function mostFrequent(histogram: string): string {
   return `list_transform(${entries}, lambda e: e.key)`
 }
 
-/** Rows with equal sort keys share their numbers: from their rank on, as many as there are such rows. */
+/**
+ * Tied rows may get any number in their group's range, which starts at their rank and has one
+ * number per tied row.
+ */
 function rowNumbers(specification: string): string {
   const peers = `count(*) OVER (${specification} RANGE BETWEEN CURRENT ROW AND CURRENT ROW)`
   const rank = `rank() OVER (${specification})`

@@ -10,7 +10,10 @@ interface ListedColumn extends ValueList {
   readonly index: number
 }
 
-/** The answer again, with lists of what may stand in loose columns; undefined where they cannot be had cheaply. */
+/**
+ * Reruns the query with each nondeterministic column replaced by the list of its allowed values.
+ * Returns undefined if that is unsupported or too expensive.
+ */
 export async function valuesToChooseFrom(
   { sql, shape, reference }: { sql: string; shape: QueryShape; reference: Rows },
   loose: ReadonlySet<number>,
@@ -38,13 +41,13 @@ export async function valuesToChooseFrom(
   }
 }
 
-/** The rows are compared as a bag here, and an ORDER BY could name a column that is replaced. */
+/** Strips ORDER BY, which could name a replaced column. The rows are compared as a multiset here anyway. */
 function withoutOrder(sql: string, { tokens, order }: QueryShape): string {
   const [first] = order?.[0] ?? []
   const by = first ? tokens[tokens.indexOf(first) - 2] : undefined
   const [start, last] = [tokens[0]?.start ?? 0, tokens.at(-1)]
   const end = by?.start ?? (last && last.start + last.text.length)
-  // Spaces in place of opening brackets, so that every token keeps its offset.
+  // Replace leading parentheses with spaces, so that every token keeps its offset.
   return ' '.repeat(start) + sql.slice(start, end)
 }
 
