@@ -9,7 +9,7 @@ export const BLOB_PREFIX = 'ge1:'
 /** The longest blob that a report prints, so that the command line can still be selected and pasted. */
 export const BLOB_SHOWN_MAX = 1_500
 
-/** Without a limit, a few bytes could expand to gigabytes. */
+/** Limit on the decompressed size. Without it, a few bytes could expand to gigabytes. */
 export const BLOB_TEXT_BYTES_MAX = 16 * 1024 * 1024
 
 const CHECKSUM_BYTES = 6
@@ -19,13 +19,13 @@ export function isBlob(word: string): boolean {
   return /^ge\d+:/.test(word.trimStart())
 }
 
-/** The beginning of a blob, as its name in reports and messages. */
+/** Abbreviates a blob for use as its name in reports and messages. */
 export function blobName(word: string): string {
   const { version, payload } = partsOf(word)
   return `ge${version}:${payload.slice(0, SHOWN_IN_NAME)}${payload.length > SHOWN_IN_NAME ? '…' : ''}`
 }
 
-/** A whole case as one argument: `ge1:`, then base64url of a checksum and the compressed case file. */
+/** Encodes a case as one argument: `ge1:`, then base64url of a checksum and the compressed case file. */
 export function encodeBlob(whole: Case): string {
   return encodeText(printCase(whole))
 }
@@ -38,7 +38,7 @@ export function encodeText(text: string): string {
   return BLOB_PREFIX + bytes.toString('base64url')
 }
 
-/** Ignores line breaks that a terminal has inserted. Throws UsageError that says what is wrong with the blob. */
+/** Ignores line breaks that a terminal has inserted. Throws UsageError if the blob is invalid. */
 export function decodeBlob(word: string): Case {
   return parseCase(decodeText(word), blobName(word))
 }
@@ -62,7 +62,7 @@ function partsOf(word: string): { readonly version: string; readonly payload: st
   throw new UsageError(`${JSON.stringify(word.slice(0, SHOWN_IN_NAME))} is no blob`, WHOLE)
 }
 
-/** What zlib returns with the option `info`, which its type declarations lack. */
+/** The result of zlib with the `info` option, which is missing from its type declarations. */
 interface Inflated {
   readonly buffer: Buffer
   readonly engine: { readonly bytesWritten: number }

@@ -30,7 +30,7 @@ export function parseCase(text: string, fileName: string): Case {
   return parseCaseWithLines(text, fileName).case
 }
 
-/** Also gives the line on which each step begins, counted from 1. */
+/** Like parseCase, but also returns the 1-based line on which each step begins. */
 export function parseCaseWithLines(
   text: string,
   fileName: string,
@@ -40,7 +40,7 @@ export function parseCaseWithLines(
   return { case: found, lines: reader.lines() }
 }
 
-/** The text of a case; parseCase reads it back as the same case. Ends with a newline. */
+/** Serializes a case so that parseCase reads it back unchanged. The text ends with a newline. */
 export function printCase({ header, plan }: Case): string {
   assertPrintable(plan)
   const isDeclared = needsDeclarations(plan)
@@ -77,7 +77,7 @@ function assertPrintable(plan: Plan): void {
   }
 }
 
-/** The lines that start clients, by the index of the step after them. Clients before the same step run concurrently. */
+/** The `@client` lines, keyed by the index of the next step. Clients with the same index run concurrently. */
 function clientLines({ clients = [] }: Plan): ReadonlyMap<number, readonly string[]> {
   const lines = new Map<number, string[]>()
   for (const { session, program, args, at } of clients) {
@@ -90,7 +90,7 @@ function clientLines({ clients = [] }: Plan): ReadonlyMap<number, readonly strin
 /** Sessions need no declaration if they may use any node and are listed in the order in which the steps use them. */
 function needsDeclarations({ sessions, steps, clients }: Plan): boolean {
   const byUse = [...new Set(steps.map((step: Step) => step.session))]
-  // The reader refuses to cancel a session of which nothing else is said.
+  // The reader rejects a `@cancel` for a session that appears nowhere else.
   const cancelled = steps.flatMap((step) => (step.kind === 'cancel' ? step.session : []))
   const isKnown = (name: string) =>
     steps.some((step) => step.kind !== 'cancel' && step.session === name)
@@ -131,7 +131,10 @@ function printStatement(statement: Statement): readonly string[] {
   ]
 }
 
-/** The data of COPY FROM STDIN: as lines after the statement, as in a dump, or else in a directive before it. */
+/**
+ * Prints COPY FROM STDIN data as lines after the statement, as in a dump. Falls back to a `@data`
+ * directive.
+ */
 function printCopyData({ sql, copyData }: Statement, isOneStatement: boolean) {
   const takesLines = isOneStatement && isCopyFromStdin(sql)
   // Without the directive, the reader would look for the data in the lines after the statement.
@@ -152,7 +155,7 @@ function isPlain(sql: string): boolean {
   )
 }
 
-/** The single semicolon behind it ends the statement in a SQL shell; goldeneye ignores it. */
+/** Prints SQL between `@batch` and `@end`. The trailing semicolon is for SQL shells; goldeneye ignores it. */
 function printVerbatim(sql: string): readonly string[] {
   const last = tokenize(sql).findLast(isSignificant)
   const escaped = sql.replaceAll(/^-- @(?=\\*end[ \t\r]*$)/gm, '-- @\\')
@@ -164,7 +167,7 @@ function printVerbatim(sql: string): readonly string[] {
   ]
 }
 
-/** Reads a case's text in one pass (see parseCase). It is a class because position, header and plan change together. */
+/** Parses a case file in one pass (see parseCase). */
 class CaseReader {
   private at = 0
   private header: HeaderLine = {}
@@ -184,7 +187,8 @@ class CaseReader {
     while (this.at < this.text.length) {
       const token = tokenAt(this.text, this.at)
       const isComment = token.kind === 'comment'
-      // `@repeat` is a header line. It has the form of a directive, so that no comment in an older file is taken for it.
+      // `@repeat` is a header line. It uses directive syntax so that a comment in an older file is
+      // never mistaken for it.
       const isRepeat = isComment && readDirective(token.text)?.name === 'repeat'
       const isOfPlan = isComment && !isRepeat
       const end = isOfPlan ? this.plan.directive(this.text, token, this.placeAt) : undefined

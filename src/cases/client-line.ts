@@ -3,7 +3,7 @@ import type { ClientSpec } from '../model/plan.js'
 
 export type ClientLine = Omit<ClientSpec, 'at'>
 
-/** Reads `a ducklake-writer {"seed":7}`: session, program, and arguments as JSON. Without arguments they are `{}`. */
+/** Parses `a ducklake-writer {"seed":7}`: session, program and JSON arguments, which default to `{}`. */
 export function readClient(value: string): ClientLine | undefined {
   const found = /^([^\s,]+)[ \t]+([^\s,]+)(?:[ \t]+(.+))?$/.exec(value)
   const [, session, program, json = '{}'] = found ?? []
@@ -11,7 +11,7 @@ export function readClient(value: string): ClientLine | undefined {
   try {
     return { session, program, args: parseJson(json) }
   } catch {
-    return undefined // The caller reports the right form.
+    return undefined // The caller reports the expected syntax.
   }
 }
 

@@ -5,7 +5,10 @@ import { isSignificant, tokenAt } from '../sql/lexer.js'
 import { copyPieces } from '../wire/client/copy-pieces.js'
 import { printJson, readOneLine } from './one-line-text.js'
 
-/** Reads the data from the line after the statement, which ends at `at`, to a line `\.`. Undefined without one. */
+/**
+ * Reads the COPY data after the statement that ends at `at`, up to the `\.` line. Returns undefined
+ * if that line is missing.
+ */
 export function readCopyLines(text: string, at: number) {
   if (!hasLinesBehind(text, at)) return undefined
   const lineEnd = text.indexOf('\n', at)
@@ -16,19 +19,19 @@ export function readCopyLines(text: string, at: number) {
   return { text: text.slice(lineEnd + 1, found.index), end: closing.lastIndex }
 }
 
-/** Whether nothing but a comment follows the statement that ends at `at` on its line, and other lines follow. */
+/** Whether the statement that ends at `at` is followed by a line break, with at most a comment in between. */
 export function hasLinesBehind(text: string, at: number): boolean {
   const lineEnd = text.indexOf('\n', at)
   return lineEnd >= 0 && isBlank(text.slice(at, lineEnd))
 }
 
-/** Whether each line of the data is a row, so that parts of it mean the same as the whole. */
+/** Whether each line of the data is one row, so that the data can be split at line breaks. */
 export function isCutAtLines(sql: string): boolean {
   const copy = knownCopyFromStdin(sql)
   return copy?.format === 'text' && copy.header === 'no'
 }
 
-/** The last line feed that no backslash makes part of a value. */
+/** Returns the offset of the last line feed that is not escaped with a backslash. */
 export function endOfRows(text: string): number {
   let end = text.lastIndexOf('\n')
   while (
@@ -39,7 +42,7 @@ export function endOfRows(text: string): number {
   return end
 }
 
-/** What stands behind such a statement would be sent as SQL, or be taken for rows. */
+/** The error for COPY data without a `\.` line. Reading on would send rows as SQL, or SQL as rows. */
 export function endlessData(place: string): UsageError {
   return new UsageError(
     `${place}: the data of a COPY has no end.`,
@@ -56,7 +59,10 @@ function isBlank(rest: string): boolean {
   return true
 }
 
-/** The data as lines that readCopyLines reads back; undefined if it cannot be written so. */
+/**
+ * Prints the data as lines for readCopyLines. Returns undefined if the data would not survive the
+ * round trip.
+ */
 export function printCopyLines(data: CopyData): string | undefined {
   if (!('text' in data)) return undefined
   const { text } = data
@@ -65,7 +71,10 @@ export function printCopyLines(data: CopyData): string | undefined {
   return `${text}\\.`
 }
 
-/** Before PostgreSQL 18, a row `\\.` ended the data of a CSV file. Between quotes it is a value to every server. */
+/**
+ * Quotes CSV rows that consist of `\.`. Before PostgreSQL 18, such a row ends the data unless it is
+ * quoted.
+ */
 export function withQuotedEnds(sql: string, data: CopyData): CopyData {
   if (!('text' in data) || !/^\\\.\r?$/m.test(data.text)) return data
   const copy = knownCopyFromStdin(sql)
@@ -76,7 +85,7 @@ export function withQuotedEnds(sql: string, data: CopyData): CopyData {
   return pieces.join(pieces.rows.map((row) => (isEnd(row) ? [`${quote}\\.${quote}`] : row)))
 }
 
-/** Reads `none`, `hex 00ff` for bytes, or a text as a JSON string. */
+/** Parses the value of `@data`: `none`, `hex 00ff` for bytes, or a JSON string for text. */
 export function readData(value: string): CopyData | 'none' | undefined {
   if (value === 'none') return value
   const bytes = /^hex(?:[ \t]+((?:[0-9a-f]{2})+))?$/i.exec(value)

@@ -9,7 +9,10 @@ import { isSignificant, type Token, tokenize } from '../sql/lexer.js'
 import { type PartialKnown, printKnown, readKnownLine } from './known-header.js'
 import { printOneLine, readOneLine } from './one-line-text.js'
 
-/** Reads `2:bag,3:ulps=64,5:member=3`; columns are counted from 1, as in SQL. Undefined for any other text. */
+/**
+ * Parses `2:bag,3:ulps=64,5:member=3`. Column numbers start at 1, as in SQL. Returns undefined if
+ * malformed.
+ */
 function readColumnRules(text: string): readonly ColumnRule[] | undefined {
   const rules = text.split(',').map(readColumnRule)
   return rules.every((rule) => rule !== undefined) ? rules : undefined
@@ -68,7 +71,7 @@ export const DIRECTIVES = [
 
 export type DirectiveName = (typeof DIRECTIVES)[number]
 
-/** A comment that looks like a directive: its name, known or not, and the rest of the line. */
+/** A comment with directive syntax: its name, which may be unknown, and the rest of the line. */
 export interface DirectiveText {
   readonly name: string
   readonly value: string
@@ -96,7 +99,7 @@ export function readNode(value: string): NodeChoice | undefined {
   return /^\d{1,9}$/.test(value) ? Number(value) : undefined
 }
 
-/** Reads `pgjdbc 42.7.15 {"DateStyle":"ISO"}`: its name and version, and what it says at start-up. */
+/** Parses `pgjdbc 42.7.15 {"DateStyle":"ISO"}`: a driver's name, version and startup parameters. */
 export function readDriver(value: string): Driver | undefined {
   const [, name, json] = /^([^{]+?)[ \t]+(\{.*\})$/.exec(value) ?? []
   if (name === undefined || json === undefined) return undefined
@@ -106,7 +109,7 @@ export function readDriver(value: string): Driver | undefined {
       ? { name, startup }
       : undefined
   } catch {
-    return undefined // The caller reports the right form.
+    return undefined // The caller reports the expected syntax.
   }
 }
 

@@ -6,7 +6,10 @@ const SUCCESS = '(?:\\d+ rows?(?: changed)?|done)'
 const ALL_DONE = new RegExp(`^${SUCCESS}(?:; ${SUCCESS})*$`)
 const ENDS_IN_ERROR = new RegExp(`^(?:${SUCCESS}; )*error ([a-z-]+)\\b`)
 
-/** Records what the reference did with each statement, so that a corpus notices a case that has become useless. */
+/**
+ * Adds the reference's outcome to each statement as `@expect`, so that a corpus run detects a case
+ * that no longer tests anything.
+ */
 export function withExpectations(plan: Plan, answers: readonly (string | undefined)[]): Plan {
   return mapStatements(plan, (one, index) => {
     // A statement with a cancel request may end before the request arrives, so its result is not predictable.

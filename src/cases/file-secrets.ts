@@ -15,7 +15,7 @@ export function howToGive(name: string): string {
   return `export ${secretVariable(name)}=... with its value, or take the statements that use it out`
 }
 
-/** The secrets that stood in files, by the names of their placeholders. They exist only in this process. */
+/** The secrets found in input files, by placeholder name. They are kept only in this process. */
 const held = new Map<string, string>()
 
 export function secretOfFile(name: string): string | undefined {
@@ -26,7 +26,7 @@ export function secretsOfFiles(): readonly string[] {
   return [...held.values()]
 }
 
-/** Puts a placeholder such as `${secret:password}` in the place of each secret, wherever it occurs. */
+/** Replaces every occurrence of a secret with a placeholder such as `${secret:password}`. */
 export function withoutFileSecrets(
   steps: readonly Step[],
   environment: Environment = {},
@@ -40,17 +40,17 @@ export function withoutFileSecrets(
   )
 }
 
-/** Replaces the secrets of all files in a text that is no SQL, unless they could be any other word. */
+/** Replaces the secrets of all files in a non-SQL text, except those that look like ordinary words. */
 export function withoutSecretValues(text: string): string {
   return [...held]
     .filter(([, value]) => !isOrdinary(value))
     .reduce((left, [name, value]) => left.replaceAll(value, textFor(name)), text)
 }
 
-/** The values of one INSERT are no secrets, and it may have very many. */
+/** Matches a single INSERT. It is not scanned, because its values are not secrets and may be numerous. */
 const ONE_INSERT = /^\s*insert\b(?![\s\S]*;\s*\S)/i
 
-/** The same for one SQL text, in which only the grammar decides what is a secret. */
+/** Replaces the secrets in one SQL text. They are detected by syntax alone, not by known values. */
 export function withPlaceholders(sql: string, environment: Environment = {}): string {
   if (ONE_INSERT.test(sql)) return sql
   return replaceSecrets(sql, (secret) => {
@@ -64,7 +64,10 @@ function textFor(name: string): string {
   return placeholderText({ kind: 'secret', name })
 }
 
-/** A name that no other secret has, neither of a file nor in the environment: `password`, `password_2`, ... */
+/**
+ * Registers a secret under a name that no other secret in a file or the environment uses:
+ * `password`, `password_2`, ...
+ */
 function nameFor({ option, text }: WrittenSecret, environment: Environment): string {
   const known = [...held].find(([, value]) => value === text)
   if (known) return known[0]
@@ -81,7 +84,7 @@ function unchanged(text: string): string {
   return text
 }
 
-/** Gives the same step where no text has changed. */
+/** Maps the SQL texts and parameter values of a statement step. Other steps are returned unchanged. */
 function inTexts(step: Step, ofSql: (sql: string) => string, ofValue: (text: string) => string) {
   if (step.kind !== 'statement') return step
   const { sql, postgres, params } = step.statement
@@ -96,7 +99,7 @@ function inTexts(step: Step, ofSql: (sql: string) => string, ofValue: (text: str
   return { ...step, statement }
 }
 
-/** Changes only strings and comments: a name has to stay a name. */
+/** Maps only string literals and comments, so that identifiers stay valid. */
 function inStrings(sql: string, change: (text: string) => string): string {
   if (change(sql) === sql) return sql
   return tokenize(sql)

@@ -31,7 +31,10 @@ export interface RunProperties {
   readonly oracles: readonly string[]
 }
 
-/** Why a known difference does not apply to this run: the first condition that is false. Undefined if all are true. */
+/**
+ * Explains the first condition of a known difference that this run does not meet. Undefined if it
+ * meets all.
+ */
 export function whyNotHere(
   conditions: readonly KnownCondition[],
   place: RunProperties,

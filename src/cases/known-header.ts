@@ -19,7 +19,7 @@ const LINE = new RegExp(`^--[ \\t]*(${LINES.join('|')}):[ \\t]*(.*)$`)
 
 type LineName = (typeof LINES)[number]
 
-/** A known difference as far as its header lines have been read. */
+/** A known difference whose header has been read only in part. */
 export type PartialKnown = Partial<Known>
 
 const HINTS: Readonly<Record<LineName, string>> = {
@@ -37,7 +37,10 @@ const HINTS: Readonly<Record<LineName, string>> = {
 const CAUSE_HINT =
   'the cause exactly as `known add` does, such as `cause="an earlier SET has no effect"`, or leave it out'
 
-/** Reads one such line; if it is malformed, returns the right form. Undefined for any other comment. */
+/**
+ * Parses one header line of a known difference. Returns a syntax hint if it is malformed, and
+ * undefined for other comments.
+ */
 export function readKnownLine(
   comment: string,
 ): { readonly known: PartialKnown } | { readonly write: string } | undefined {
@@ -45,7 +48,7 @@ export function readKnownLine(
   if (!found) return undefined
   const name = found[1] as LineName
   const value = READERS[name]((found[2] ?? '').trim())
-  // Earlier versions wrote no such lines, so that any other text is a comment of a person.
+  // Older versions had no `answers` or `also` lines, so treat one that does not parse as a user's comment.
   const isComment = name === 'answers' || (name === 'also' && !found[2]?.startsWith('["'))
   if (isComment && value === undefined) return undefined
   const isOnlyCause =

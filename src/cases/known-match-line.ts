@@ -21,7 +21,7 @@ export function readMatch(text: string): KnownMatch | undefined {
   const { kind: _, types, uses, format: named, ...texts } = Object.fromEntries(pairs)
   const format = VALUE_FORMATS.find((one) => one === named)
   if (format !== named || texts.cause !== causeOf(texts.cause)) return undefined
-  // A difference of many clients has no statement.
+  // A mismatch between concurrent clients has no single statement, so its skeleton is empty.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
   if (isAny && !texts.change && !uses && !texts.shows) return undefined
   return {

@@ -1,4 +1,7 @@
-/** Tells the line of an offset. It counts on from the last one, so that offsets in their order cost one pass. */
+/**
+ * Maps offsets to line numbers. It resumes from the last offset, so ascending lookups cost one pass
+ * in total.
+ */
 export class LineCounter {
   private at = 0
   private line: number

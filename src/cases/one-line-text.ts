@@ -9,7 +9,7 @@ export function printWords(text: string): string {
   return printJson(text)
 }
 
-/** A JSON string without any line break, also of those that only JavaScript knows. */
+/** Prints a JSON string, also escaping U+2028 and U+2029, which JavaScript treats as line breaks. */
 export function printJson(text: string): string {
   return JSON.stringify(text).replaceAll(/[\u2028\u2029]/g, (char) =>
     char === '\u2028' ? '\\u2028' : '\\u2029',

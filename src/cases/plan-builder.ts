@@ -26,9 +26,9 @@ export type Manner = Partial<Omit<Statement, 'sql'>>
 export interface Place {
   readonly file: string
   readonly line: number
-  /** The line of the main script: the one of the outermost `\\i` for an included file. */
+  /** The line in the main script. For an included file, the line of the outermost `\i`. */
   readonly mainLine: number
-  /** To which the script has connected. */
+  /** The database that the script is connected to. */
   readonly database?: string
 }
 
@@ -36,22 +36,25 @@ export type PlaceAt = (offset: number) => Place
 
 const DEFAULT_SESSION = 'a'
 
-/** A directive holds for the statement after it, and a session until the next one is named. */
+/**
+ * Builds a plan from statements and directives. A directive applies to the next statement, and
+ * `@session` until the next one.
+ */
 export class PlanBuilder {
-  /** In a file with the title of a case, every `-- @word` has to be a directive. */
+  /** Whether the file has a case title. If so, an unknown `-- @word` is an error rather than a comment. */
   isTitled = false
   steps: Step[] = []
   places: Place[] = []
   readonly clients: ClientSpec[] = []
   private current: string | undefined
   private pending: Manner = {}
-  /** The last directive that waits for its statement. */
+  /** The position of the last directive that still needs a statement. */
   private pendingAt: Place | undefined
   /** Set by `-- @data none`: the lines after the next COPY FROM STDIN are statements. */
   private isWithoutData = false
   private readonly nodes = new Map<string, NodeChoice>()
   private readonly drivers = new Map<string, Driver>()
-  /** Sessions of which only `@cancel` has said something so far, and where. */
+  /** Sessions that so far appear only in a `@cancel`, with its position. */
   private readonly onlyCancelled = new Map<string, Place>()
 
   get sessions(): readonly SessionSpec[] {
@@ -81,7 +84,10 @@ export class PlanBuilder {
     this.isWithoutData = false
   }
 
-  /** Obeys the directive in a comment, and gives the offset behind it. Undefined for any other comment. */
+  /**
+   * Applies the directive in a comment and returns the offset after it. Returns undefined for other
+   * comments.
+   */
   directive(text: string, { start, text: comment }: Token, placeAt: PlaceAt): number | undefined {
     const directive = this.directiveIn(comment)
     if (!directive) return undefined
@@ -178,7 +184,7 @@ export class PlanBuilder {
     if (!this.nodes.has(session)) this.nodes.set(session, 'any')
   }
 
-  /** The current session, which must not have a step yet. */
+  /** Returns the current session, and fails if it already has a step. */
   private newSession(directive: string, place: Place): string {
     const session = this.session()
     if (this.steps.some((step) => step.session === session)) {
@@ -232,11 +238,14 @@ export class PlanBuilder {
 
 interface StatementText {
   readonly sql: string
-  /** The offset behind its semicolon. */
+  /** The offset after its semicolon. */
   readonly end: number
 }
 
-/** The lines between `-- @batch`, which ends at this offset, and `-- @end`; undefined if there are none. */
+/**
+ * Reads the lines between `-- @batch`, which ends at `at`, and `-- @end`. Returns undefined if
+ * there are none.
+ */
 export function readBatch(
   text: string,
   at: number,
@@ -259,7 +268,7 @@ function readNothing(value: string): true | undefined {
   return value === '' ? true : undefined
 }
 
-/** An empty line has no meaning; an empty text is written as `""`. */
+/** A missing value is invalid; an empty text is written as `""`. */
 function readWords(value: string): string | undefined {
   return value === '' ? undefined : readOneLine(value)
 }

@@ -21,7 +21,7 @@ export function placeholdersOf(plan: Plan, setup: readonly string[] = []): reado
   ]
 }
 
-/** Replaces placeholders by names, as every target does. A result of `special` takes precedence. */
+/** Replaces placeholders with fixed names. A result of `special` takes precedence. */
 export function withPlaces(
   text: string,
   special: (placeholder: Placeholder) => string | undefined,
@@ -35,7 +35,7 @@ function nameOf(placeholder: Placeholder): string {
   return kind === 'secret' ? placeholderText(placeholder) : `${EXPORTED_SCHEMA}_${name}`
 }
 
-/** A title for a case, from what its header says: `GE-7f3a9c21: type mismatch (oracle differential)`. */
+/** Builds a title from the case's header: `GE-7f3a9c21: type mismatch (oracle differential)`. */
 export function aboutCase({ header }: Case): string {
   const what = header.kind === undefined ? 'a case' : `${header.kind} mismatch`
   const oracle = header.oracle === undefined ? '' : ` (oracle ${header.oracle})`
@@ -51,7 +51,7 @@ export function aboutNodes({ sessions }: Plan): string | undefined {
   return bound.map(({ name, node }) => `session ${name} on node ${node}`).join(', ')
 }
 
-/** How much of a result is determined. `why`: the reason why it cannot be written down. */
+/** How much of a result is deterministic. `why` explains why no expected result can be exported. */
 export type ResultDeterminacy =
   | { readonly kind: 'ordered' }
   | { readonly kind: 'bag' }
@@ -62,10 +62,10 @@ export interface ReferenceAnswer {
   readonly sureness: ResultDeterminacy
 }
 
-/** The reference's answers to each step of a case, in order; empty for a step that is not a statement. */
+/** The reference's results for each step of a case, in order. Empty for a step that is not a statement. */
 export type ReferenceAnswers = readonly (readonly ReferenceAnswer[])[]
 
-/** Whether the statement guard refused a step. Its message is goldeneye's, and no database would give it. */
+/** Whether the statement guard blocked a step. The error then comes from goldeneye, not from a database. */
 export function isNotSent(answers: readonly ReferenceAnswer[]): boolean {
   return answers.some(
     ({ outcome }) => outcome.kind === 'error' && outcome.errorClass === 'not-sent',

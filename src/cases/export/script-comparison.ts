@@ -1,4 +1,4 @@
-/** The second half of what is the same in every exported script: it compares two answers and prints them. */
+/** The second half of the code that every exported script shares. It compares two results and prints them. */
 export const SCRIPT_COMPARISON = String.raw`
 function compareSteps(left, right, step) {
   // After an error pg gives nothing of what came before it in the same text.

@@ -1,4 +1,4 @@
-/** What is the same in every exported script. It is JavaScript that needs only `pg` and `@duckdb/node-api`. */
+/** The JavaScript code that every exported script shares. It needs only `pg` and `@duckdb/node-api`. */
 export const SCRIPT_RUNTIME = String.raw`
 const TIMEOUT_MS = 30_000
 const ROWS_SHOWN_MAX = 20

@@ -22,7 +22,10 @@ export interface ScriptOptions {
   readonly oids: ReadonlyMap<string, readonly number[]>
 }
 
-/** Exports a case as one file that needs only `pg` and `@duckdb/node-api`, and says where the two sides differ. */
+/**
+ * Exports a case as a script that reports where the two sides differ. It needs only `pg` and
+ * `@duckdb/node-api`.
+ */
 export function exportScript(whole: Case, { answers, oids }: ScriptOptions): string {
   const plan = makeStandalone(applySpellings(whole.plan))
   const steps = plan.steps.map((step, index) => stepText(step, answers[index] ?? []))
@@ -106,7 +109,7 @@ const HOW: Readonly<Record<Delivery, 'simple' | 'extended' | 'named'>> = {
   copy: 'simple',
 }
 
-/** Comments on what the `pg` library cannot do. */
+/** Adds a note to a statement, or skips it, if the `pg` library cannot send it as the case does. */
 function notesOf(statement: Statement): { readonly note?: string; readonly skip?: string } {
   const { wire = {}, delivery } = statement
   if (wire.describeOnly) return { skip: 'it is only described, not executed' }

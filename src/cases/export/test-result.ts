@@ -17,7 +17,10 @@ export function typeLetters(columns: readonly Column[]): string {
   return columns.map((column) => letterOf(typeKey(typeOf(column)))).join('')
 }
 
-/** As DuckDB's sqllogictest runner writes a result. With a value that does not fit on a line it is a hash. */
+/**
+ * Formats a result for DuckDB's sqllogictest runner. Uses a hash if it is too large or a value
+ * cannot be written.
+ */
 export function resultLines({ columns, rows }: Rows, isSorted: boolean): readonly string[] {
   const types = columns.map(typeOf)
   const texts = rows.map((row) => row.map((cell, at) => valueText(cell, types[at] as DuckType)))
@@ -46,7 +49,7 @@ function compareRows(left: readonly string[], right: readonly string[]): number 
   return 0
 }
 
-/** The runner trims lines, splits them at tabs, and gives some beginnings a meaning of their own. */
+/** The runner trims lines, splits them at tabs, and treats some prefixes as syntax. */
 function isUnwritable(text: string): boolean {
   return /[\t\r\n]/.test(text) || text.trim() !== text || /^<|^#|values hashing to/.test(text)
 }
@@ -57,7 +60,10 @@ function hashOf(values: readonly string[]): string {
   return `${values.length} values hashing to ${hash.digest('hex')}`
 }
 
-/** An empty line, or one that begins with `#`, ends a statement there. Undefined if it cannot be written. */
+/**
+ * Formats SQL for a record, in which an empty line or a leading `#` would end it. Returns undefined
+ * if that is impossible.
+ */
 export function recordText(sql: string): string | undefined {
   const text = sql.trim()
   if (isPlain(text)) return text === '' ? undefined : text

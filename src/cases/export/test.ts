@@ -56,7 +56,10 @@ function header(whole: Case, name: string): readonly string[] {
   ]
 }
 
-/** Only records without a connection name may have a sort mode: the session with the most unordered results. */
+/**
+ * Picks the session with the most unordered results as the default connection, the only one whose
+ * records may have a sort mode.
+ */
 function mainSession(plan: Plan, answers: ReferenceAnswers): string | undefined {
   const counts = new Map(plan.sessions.map(({ name }) => [name, 0]))
   for (const [index, { session }] of plan.steps.entries()) {
@@ -208,12 +211,15 @@ function connectionName(session: string): string {
   return SORT_MODES.has(session) ? `con_${session}` : session
 }
 
-/** The runner uses another folder than the reference. */
+/** Explains why a result cannot be exported: it contains a path, and the runner uses a different folder. */
 function unsayable({ rows }: Rows): string | undefined {
   return rows.flat().some((cell) => cell?.includes('${dir:')) ? 'it names a folder' : undefined
 }
 
-/** Only DuckDB's exception type, because errors are compared by that. A message without one is not DuckDB's. */
+/**
+ * Returns only DuckDB's exception type, which is all that is compared. Empty if the message is not
+ * from DuckDB.
+ */
 function errorText({ message }: Failure): string {
   const type = /^[A-Za-z ]+ Error(?=:)/.exec(message)?.[0]
   return type ?? ''

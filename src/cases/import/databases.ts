@@ -6,11 +6,14 @@ import type { TraceRecord } from './trace/trace-records.js'
 
 const NAMED_MAX = 4
 
-/** Chooses one database of a log, a trace or a script: each has tables of its own, often with the same names. */
+/**
+ * Chooses which database of a log, trace or script to replay. Different databases often reuse table
+ * names.
+ */
 export class DatabaseChoice {
   private readonly counts = new Map<string, number>()
 
-  /** `asked`: the database that the user has named; by default it is the one with the most statements. */
+  /** `asked` is the value of `--from-database`. The default is the database with the most statements. */
   constructor(
     private readonly fileName: string,
     private readonly asked: string | undefined,
@@ -35,7 +38,7 @@ export class DatabaseChoice {
     )
   }
 
-  /** What the report says of the other databases, once all records were counted. Throws UsageError. */
+  /** Notes on the other databases, for the report. Call it after counting all records. Throws UsageError. */
   remarks(): readonly string[] {
     const chosen = this.chosen()
     const others = this.sorted().filter(([name]) => name !== chosen)
@@ -49,7 +52,7 @@ export class DatabaseChoice {
     ]
   }
 
-  /** The records for the chosen database, with those that name none. The others are counted in `skips`. */
+  /** Keeps the records that name the chosen database or none. The others are counted in `skips`. */
   select<T extends Pick<TraceRecord, 'database' | 'sql'> & SourcePlace>(
     records: readonly T[],
     skips: SkipCount,

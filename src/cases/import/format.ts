@@ -101,7 +101,7 @@ export const READERS: readonly Reader[] = [
     ...SERVER_LOG,
     format: 'csvlog',
     extension: /\.csv(?:\.[\d-]+)?$/,
-    // A session id and a line number tell it from other tables that start with a time.
+    // The session id and line number distinguish a csvlog from other CSV files that start with a timestamp.
     matches: (head) =>
       CSVLOG.test(head) &&
       /[,;\t]"?[\da-f]+\.[\da-f]+"?[,;\t]"?\d+"?[,;\t].*[,;\t]"?\p{L}+"?[,;\t]"?[\dA-Z]{1,5}"?[,;\t]/u.test(
@@ -129,7 +129,7 @@ function isStderrLog(head: string): boolean {
   return /^(?!--).{0,300}\bLOG: (?: \S|statement|execute|duration|AUDIT)/m.test(head)
 }
 
-/** Finds a reader by extension, in any case. The extension of a compressed file is ignored. */
+/** Finds a reader by extension, ignoring case and any compression suffix. */
 export function findReaderByName(path: string): Reader | undefined {
   const name = basename(path)
     .toLowerCase()

@@ -42,7 +42,7 @@ export interface LoadedCase {
   readonly needs?: FileNeeds
   /** Whether it is a sqllogictest file, which may have statements that fail on purpose, or none. */
   readonly isTest?: boolean
-  /** Sentences without a full stop about what the file does not tell, for the report. */
+  /** Caveats about the input for the report, as sentences without a final period. */
   readonly remarks?: readonly string[]
 }
 
@@ -128,7 +128,7 @@ function loadBlob(word: string): LoadedCase {
   return { case: found, found: statementsOf(found.plan).length, skipped: [] }
 }
 
-/** The parser of PostgreSQL's SQL takes a moment to start, so only what needs it loads it. */
+/** Imports the converter lazily, because PostgreSQL's parser is slow to start. */
 async function loadScript(
   text: string,
   path: string,
@@ -139,7 +139,10 @@ async function loadScript(
   return { case: { header: {}, plan }, ...read }
 }
 
-/** `EXPORT DATABASE` writes a folder, in which load.sql fills the tables of schema.sql from the files beside it. */
+/**
+ * Prepends schema.sql to the load.sql of an `EXPORT DATABASE` folder, and reads its CSV files with
+ * `\copy`.
+ */
 function withSchema(text: string, path: string): string {
   if (basename(path) !== 'load.sql' || !existsSync(join(dirname(path), 'schema.sql'))) return text
   const copy = /^COPY (.*?) FROM '(?:[^'\n]*[\\/])?([^'\\/\n]+\.csv)'/gm

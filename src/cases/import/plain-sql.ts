@@ -9,7 +9,7 @@ export function isTitled(text: string): boolean {
   return TITLED.test(text)
 }
 
-/** Reads a file with the title of a case, which has nothing of psql. */
+/** Reads a file that starts with the case title. Unlike in a script, psql commands are not interpreted. */
 export function readTitled(text: string, fileName: string) {
   const skips = new SkipCount()
   const { case: read, lines } = parseCaseWithLines(text, fileName)

@@ -3,7 +3,10 @@ import { COLUMNS_MAX, limitText } from '../../model/limits.js'
 import type { Step } from '../../model/plan.js'
 import { columnCount } from '../../sql/column-count.js'
 
-/** DuckDB accepts a NUL character, which the protocol cannot send; for a very wide answer it takes gigabytes. */
+/**
+ * Rejects statements with a NUL character, which the protocol cannot send, or with so many columns
+ * that DuckDB would need gigabytes.
+ */
 export function refuseUnsendable({ steps, lines }: Placed, fileName: string): void {
   for (const [index, step] of steps.entries()) {
     if (step.kind !== 'statement') continue
@@ -14,7 +17,7 @@ export function refuseUnsendable({ steps, lines }: Placed, fileName: string): vo
         `${place}: a NUL byte stands in this statement.`,
         "Take it out; a value with NUL is written as 'a' || chr(0).",
       )
-    // A column takes two characters at least: itself and a comma.
+    // Each column takes at least two characters, including its comma.
     const columns = sql.length > 2 * COLUMNS_MAX ? columnCount(sql) : 0
     if (columns > COLUMNS_MAX)
       throw new UsageError(

@@ -4,7 +4,10 @@ import { isSignificant, type Token } from '../../sql/lexer.js'
 const NUMBER = /^-?\d+(?:\.\d+)?$/
 const ARITHMETIC = /^[-+*/%]$/
 
-/** A literal without a type, as the parameter had none. Only beside `+` and its like a number stands bare. */
+/**
+ * Prints an untyped parameter as a string literal. A number next to an arithmetic operator stays
+ * unquoted.
+ */
 export function untypedLiteral(value: string, tokens: readonly Token[], at: number): string {
   const isTerm = ([-1, 1] as const).some((way) => ARITHMETIC.test(neighbourText(tokens, at, way)))
   if (!isTerm || !NUMBER.test(value)) return quoteString(value)

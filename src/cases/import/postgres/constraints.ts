@@ -103,7 +103,10 @@ function comparesWithList(expression: unknown): boolean {
   return has(expression, (name, value) => name === 'kind' && /^AEXPR_OP_A/.test(String(value)))
 }
 
-/** Functions of the file are left out, so that nothing can call them. */
+/**
+ * Whether an expression calls a schema-qualified user function. Its definition is skipped, so the
+ * call would fail.
+ */
 export function callsOwnFunction(expression: unknown): boolean {
   return has(expression, (name, value) => {
     const names = name === 'funcname' && Array.isArray(value) ? namesIn(value) : []

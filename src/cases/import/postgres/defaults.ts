@@ -9,7 +9,7 @@ import { nextValue, type Sequence } from './sequences.js'
 import { as, findNodes, type Range, type Source } from './source.js'
 import { isMissingFunction, RANDOM_FUNCTIONS } from './unsupported.js'
 
-/** The range is that of the whole clause. */
+/** The location of a DEFAULT clause. The range covers the whole clause. */
 interface DefaultPlace extends Range {
   readonly expression: Node | undefined
   /** The column's type; empty if it is not known. */

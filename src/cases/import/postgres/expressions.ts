@@ -4,7 +4,7 @@ import { namesIn } from './names.js'
 import { as, has, type Source } from './source.js'
 import type { Types } from './types.js'
 
-/** Writes types, literals of lists and bytes, `unnest(a, b)` and `FOR UPDATE` so that DuckDB has them, too. */
+/** Rewrites types, array and bytea literals, `unnest(a, b)` and `FOR UPDATE` so that DuckDB accepts them. */
 export function editExpressions(source: Source, types: Types, tree: unknown = source.tree): void {
   if (typeof tree !== 'object' || tree === null) return
   for (const [name, value] of Object.entries(tree)) {
@@ -20,7 +20,10 @@ export function editExpressions(source: Source, types: Types, tree: unknown = so
   }
 }
 
-/** `nextval('s'::regclass)`: DuckDB takes the name as it is. */
+/**
+ * Removes the cast in `nextval('s'::regclass)`, because DuckDB takes a plain string. Returns
+ * whether it did.
+ */
 function dropsRegclass(source: Source, { typeName, location }: TypeCast): boolean {
   const from = source.at(location)
   if (namesIn(typeName?.names).at(-1) !== 'regclass' || source.word(from) !== '::') return false
@@ -41,7 +44,10 @@ function editCast(source: Source, { arg, typeName }: TypeCast): void {
   if (value) source.replace({ from, to: from + 1 }, value.text, value.side)
 }
 
-/** Bytes without a cast, as a log has the parameters of `SET photo = $1`. The caller has seen that bytes are meant. */
+/**
+ * Rewrites bytea literals without a cast, such as a logged parameter of `SET photo = $1`. The
+ * caller must know that they are bytea.
+ */
 export function editBytes(source: Source): void {
   for (const [from, { kind, text }] of source.tokens.entries()) {
     const isCast = source.word(from + 1) === '::' || source.word(from - 2) === 'CAST'
@@ -52,7 +58,7 @@ export function editBytes(source: Source): void {
 
 const BYTES = { isList: false, isBytes: true, hasZone: false }
 
-/** To DuckDB, `B'101'` is a text that begins with a `b`. */
+/** Rewrites `B'101'`, which DuckDB reads as the string `b101`. */
 function editBits(source: Source, { bsval, location }: A_Const): void {
   const from = source.at(location)
   const digits = bsval?.bsval ?? ''
@@ -65,20 +71,23 @@ interface ValueKind {
   readonly hasZone: boolean
 }
 
-/** A value of a list or of bytes in words that DuckDB reads; undefined if it can stay. */
+/** Rewrites an array, bytea or timestamptz literal for DuckDB. Returns undefined if no change is needed. */
 export function literalFor(text: string, { isList, isBytes, hasZone }: ValueKind) {
   const list = isList ? arrayOf(text) : undefined
   if (list !== undefined) return { text: list, side: 'both' } as const
-  // `2026-01-02 03:04:05 +00:00`, as editors write it: DuckDB allows no space before the offset.
+  // SQL editors write `2026-01-02 03:04:05 +00:00`, but DuckDB allows no space before the offset.
   const zoned = hasZone ? /^(.*:[\d.]+) ([+-]\d\d(?::?\d\d)?)$/.exec(text) : null
   if (zoned) return { text: quoteString(`${zoned[1]}${zoned[2]}`), side: 'both' } as const
-  // `\x00ff` has these bytes in PostgreSQL; DuckDB writes them `\x00\xff`.
+  // PostgreSQL's `\x00ff` is `\x00\xff` in DuckDB.
   const hex = isBytes ? /^\\x((?:[0-9a-f]{2})*)$/i.exec(text)?.[1] : undefined
   if (hex === undefined) return undefined
   return { text: quoteString(hex.replaceAll(/../g, '\\x$&')), side: 'duckdb' } as const
 }
 
-/** `{a,"b c",NULL}` as `ARRAY['a','b c',NULL]`; undefined if the text is no list with one dimension. */
+/**
+ * Converts `{a,"b c",NULL}` to `ARRAY['a','b c',NULL]`. Returns undefined unless it is a
+ * one-dimensional array.
+ */
 export function arrayOf(text: string): string | undefined {
   const inside = /^\{([\s\S]*)\}$/.exec(text)?.[1]
   if (inside === undefined) return undefined
@@ -94,7 +103,7 @@ export function arrayOf(text: string): string | undefined {
   return `ARRAY[${elements.join(',')}]`
 }
 
-/** `FROM unnest(a, b)`: DuckDB takes several lists only in a SELECT. */
+/** Rewrites `FROM unnest(a, b)`, because DuckDB unnests several lists only in a select list. */
 function editUnnest(source: Source, { functions = [] }: RangeFunction): void {
   const call = as('FuncCall', as('List', functions[0])?.items?.[0])
   if (!call || namesIn(call.funcname).at(-1) !== 'unnest' || (call.args?.length ?? 0) < 2) return
@@ -107,7 +116,10 @@ function editUnnest(source: Source, { functions = [] }: RangeFunction): void {
   source.insert(parts.at(-1)?.to ?? open, ')', 'duckdb')
 }
 
-/** PostgreSQL knows which columns the key in GROUP BY decides. DuckDB wants them there, too. */
+/**
+ * Adds the selected columns to GROUP BY for DuckDB. PostgreSQL infers that they depend on the
+ * grouped key.
+ */
 function editGroups(source: Source, { groupClause = [], targetList = [] }: SelectStmt): void {
   const columnIn = (node: Node | undefined) => {
     const column = as('ColumnRef', node)
@@ -136,7 +148,7 @@ function editGroups(source: Source, { groupClause = [], targetList = [] }: Selec
     source.insert(source.at(location), ` ${others.join(', ')},`, 'duckdb')
 }
 
-/** A lock changes no answer: sessions take turns. */
+/** Removes locking clauses for DuckDB. They cannot change a result, because sessions run one at a time. */
 function editLocks(source: Source): void {
   const strength = /^(?:UPDATE|SHARE|NO|KEY)$/
   for (const [from] of source.tokens.entries()) {

@@ -1,14 +1,21 @@
-/** What may hold a quote or a number that is no value comes first, so that it stays as it is. */
+/**
+ * Matches literals. Quoted names and comments match first, so that quotes and digits inside them
+ * are left alone.
+ */
 const PIECES =
   /"[^"]*"|--[^\n]*|\/\*[\s\S]*?\*\/|'(?:[^']|'')*'|(?<![\w.$]|\w\()\d+(?:\.\d+)?(?!\w)/g
 
 const PLAIN = /^\s*(?:select|insert|update|delete|with|begin|commit|rollback)\b/i
-/** Positions in GROUP BY, date fields, strings that dollars or backslashes write, and texts with several statements. */
+/**
+ * Matches SQL whose literals may affect translation: GROUP BY positions, date fields, dollar
+ * quotes, backslashes, several statements.
+ */
 const DEPENDS_ON_VALUES = /[;\\]|\$\D|\bgroup\s+by\s+\d|\b(?:date_part|extract)\b/i
 
 /**
- * A query or change with the same value in place of each, so that many statements of an application have one form. It is
- * translated as they are. Undefined for other statements, and where a value may decide what becomes of them.
+ * Replaces the literals of a query or write with fixed values. Many statements of an application
+ * share one such template, and translate as the template does. Returns undefined for other
+ * statements, and if a literal may affect the translation.
  */
 export function formOf(sql: string): string | undefined {
   if (!PLAIN.test(sql) || DEPENDS_ON_VALUES.test(sql)) return undefined
@@ -18,7 +25,10 @@ export function formOf(sql: string): string | undefined {
   })
 }
 
-/** A list, a time with its offset and any other text are different to the translator (see literalFor). */
+/**
+ * Keeps the kind of a string, because arrays and times with an offset translate differently (see
+ * rewriteLiteral).
+ */
 function likeIt(text: string): string {
   if (text.startsWith("'{")) return text.startsWith("'{{") ? "'{{'" : "'{'"
   return / [+-]\d\d(?::?\d\d)?'$/.test(text) ? "'0:0 +00'" : "''"

@@ -3,13 +3,13 @@ import { quoteString } from '../../../sql/identifiers.js'
 import { identifier, namesIn } from './names.js'
 import { as, type BothTexts, type Source } from './source.js'
 
-/** The sequence behind a serial column, an identity or a random default. */
+/** The sequence that backs a serial column, an identity column or a random default. */
 export interface Sequence {
   readonly name: string
   readonly options: string
 }
 
-/** The name that an identity gives to its sequence, or PostgreSQL's own for a column. */
+/** Returns an identity's SEQUENCE NAME, or else the name that PostgreSQL generates for the column. */
 export function sequenceName(
   { schemaname, relname }: RangeVar = {},
   column = '',
@@ -29,7 +29,7 @@ export function createSequence({ name, options }: Sequence): BothTexts {
   return { sql: `CREATE SEQUENCE IF NOT EXISTS ${name} ${options}`.trim() }
 }
 
-/** The options of a sequence up to the index `end`, without those that DuckDB has not. */
+/** Returns a sequence's options up to token index `end`, without those that DuckDB does not support. */
 export function sequenceOptions(
   source: Source,
   options: Constraint['options'] = [],
@@ -42,7 +42,7 @@ export function sequenceOptions(
     if (NOT_IN_DUCKDB.test(defname))
       source.replace({ from: starts[at] ?? end, to: starts[at + 1] ?? end }, '')
   const [from = end] = starts
-  // With the token before them, so that the first option can be left out, too.
+  // Start one token early, so that the removal of the first option also takes effect.
   const before = source.tokens[from - 1]?.text.length ?? 0
   return source
     .written({ from: from - 1, to: end })

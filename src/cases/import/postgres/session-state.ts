@@ -32,9 +32,9 @@ export class SessionState {
   private open: Transaction | undefined
   private isInBatch = false
   private readonly undoLog: (() => void)[] = []
-  /** By setting: the statement that gave it its session-level value. */
+  /** The statement that set the session-level value of each setting. */
   private settings = new Map<string, string>()
-  /** The statements created by PREPARE: the name as written, by its lower-case form. */
+  /** Maps the lower-case name of each PREPAREd statement to its name as written. */
   private readonly prepared = new Map<string, string>()
 
   constructor(private readonly translateOne: (sql: string) => Translation) {}

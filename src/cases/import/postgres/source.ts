@@ -3,10 +3,10 @@ import { closingBracket, outsideBrackets } from '../../../sql/brackets.js'
 import { significantTokens, type Token } from '../../../sql/lexer.js'
 import { type TextEdit, withEdits } from '../../../sql/text-edits.js'
 
-// The parser is a program of its own, so this file is imported only where there is a statement to read.
+// Loading the parser is slow, so import this file only when there is a statement to parse.
 await loadModule()
 
-/** A statement in words that DuckDB reads, and in PostgreSQL's if they must differ. */
+/** A statement in DuckDB's dialect, plus its PostgreSQL form if that differs. */
 export interface BothTexts {
   readonly sql: string
   readonly postgres?: string
@@ -18,7 +18,7 @@ export type Translation = readonly (BothTexts | string)[]
 export type Tag = Node extends infer One ? (One extends unknown ? keyof One : never) : never
 export type NodeOf<T extends Tag> = Extract<Node, Readonly<Record<T, unknown>>>[T]
 
-/** What a node of the tree is, if it is of this kind. */
+/** Unwraps a parse tree node if it has this tag. */
 export function as<T extends Tag>(tag: T, node: Node | undefined): NodeOf<T> | undefined {
   return (node as Readonly<Record<string, NodeOf<T>>> | undefined)?.[tag]
 }
@@ -35,10 +35,10 @@ interface SidedEdit extends TextEdit {
   readonly side: Side
 }
 
-/** A statement as PostgreSQL's parser reads it, and the changes to its text. */
+/** A statement parsed by PostgreSQL's parser, with the pending edits to its text. */
 export class Source {
   private edits: SidedEdit[] = []
-  /** By its offset in bytes, which is how the parser names a place: the index of each token. */
+  /** Maps byte offsets, which the parser uses as locations, to token indexes. */
   private readonly byLocation = new Map<number, number>()
 
   private constructor(
@@ -54,7 +54,7 @@ export class Source {
     }
   }
 
-  /** Undefined for a text that PostgreSQL does not read, such as one that only DuckDB does. */
+  /** Parses one statement. Returns undefined if PostgreSQL rejects it, as it does DuckDB-only syntax. */
   static read(sql: string): Source | undefined {
     try {
       const [only, ...others] = parseSync(sql).stmts ?? []
@@ -65,24 +65,27 @@ export class Source {
     }
   }
 
-  /** The index of the token at a location of the tree. */
+  /** Converts a parse tree location to a token index. */
   at(location = 0): number {
     return this.byLocation.get(location) ?? this.tokens.length
   }
 
-  /** The index of the first of these words from `from` on, outside of brackets; the number of tokens if there is none. */
+  /**
+   * Finds the first matching word at or after `from`, outside brackets. Returns the token count if
+   * there is none.
+   */
   find(words: RegExp, from = 0): number {
     for (const at of outsideBrackets(this.tokens, from)) if (words.test(this.word(at))) return at
     return this.tokens.length
   }
 
-  /** A keyword or sign in upper case; empty for anything else. */
+  /** Returns the word or operator at this index in upper case, or an empty string for other tokens. */
   word(at: number): string {
     const token = this.tokens[at]
     return token?.kind === 'word' || token?.kind === 'operator' ? token.text.toUpperCase() : ''
   }
 
-  /** What stands between the commas in the brackets that open at this index. */
+  /** Returns the comma-separated items inside the brackets that open at this index. */
   parts(open: number, close = closingBracket(this.tokens, open)): readonly Range[] {
     const commas = [...outsideBrackets(this.tokens, open + 1, close)].filter(
       (at) => this.tokens[at]?.text === ',',
@@ -94,7 +97,7 @@ export class Source {
   replace({ from, to }: Range, text: string, side: Side = 'both'): void {
     const [before, first, last] = [from - 1, from, to - 1].map((at) => this.tokens[at])
     if (!first || !last || to <= from) return
-    // What is taken out leaves no space behind it.
+    // A deletion also removes the whitespace before it.
     const start = text === '' && before ? endOf(before) : first.start
     const end = endOf(last)
     // The new text supersedes earlier replacements inside its range.
@@ -114,14 +117,14 @@ export class Source {
     }
   }
 
-  /** Puts a text directly behind the token before this index. */
+  /** Inserts text directly after the token that precedes this index. */
   insert(at: number, text: string, side: Side = 'both'): void {
     const before = this.tokens[at - 1]
     const start = before ? endOf(before) : 0
     this.edits.push({ start, end: start, text, side })
   }
 
-  /** The name that begins at a location, as it is written. */
+  /** Returns the qualified name that begins at a location, as written. */
   name(location: number | undefined): string {
     const from = this.at(location)
     return this.written({ from, to: this.nameEnd(from) }).sql
@@ -133,14 +136,14 @@ export class Source {
     return to
   }
 
-  /** The whole text or a part of it, with all changes so far. */
+  /** Returns the statement, or a range of it, with all edits so far applied. */
   written(range?: Range): BothTexts {
     const [first, last] = range ? [this.tokens[range.from], this.tokens[range.to - 1]] : []
     if (range && (!first || !last || range.to <= range.from)) return { sql: '' }
     const [start, end] = [first?.start ?? 0, last ? endOf(last) : this.sql.length]
     const inside = this.edits
       .filter((edit) => edit.start >= start && edit.end <= end)
-      // What is inserted at a place stands before what is taken out there.
+      // At the same position, an insertion sorts before a deletion.
       .toSorted((a, b) => a.end - b.end)
       .map((edit) => ({ ...edit, start: edit.start - start, end: edit.end - start }))
     const text = this.sql.slice(start, end)
@@ -181,7 +184,7 @@ function endOf({ start, text }: Token): number {
   return start + text.length
 }
 
-/** Whether a part of the tree, or the tree itself, is what is looked for. */
+/** Whether any property in the tree, at any depth, satisfies the predicate. */
 export function has(tree: unknown, isIt: (name: string, value: unknown) => boolean): boolean {
   if (typeof tree !== 'object' || tree === null) return false
   return Object.entries(tree).some(([name, value]) => isIt(name, value) || has(value, isIt))

@@ -112,7 +112,7 @@ export class Tables {
   }
 }
 
-/** The schema of a table with its dot, or nothing. */
+/** Returns a table's qualifier with its trailing dot, or an empty string. */
 export function qualifierOf({ written }: Pick<Table, 'written'>): string {
   return /^(?:(?:"(?:[^"]|"")*"|[^."]+)\.)*/.exec(written)?.[0] ?? ''
 }

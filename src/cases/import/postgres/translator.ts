@@ -23,7 +23,7 @@ import { editInsert, meansBytes } from './values.js'
 
 type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Translation }
 
-/** Statements that both have, with nothing that must be said in other words but expressions and types. */
+/** Statements that both dialects have. Only their expressions and types need translation. */
 const SHARED: ReadonlySet<string> = new Set([
   ...['UpdateStmt', 'DeleteStmt', 'MergeStmt', 'ExplainStmt', 'ExecuteStmt', 'CallStmt'],
   ...['CheckPointStmt', 'VacuumStmt', 'DeallocateStmt', 'LoadStmt', 'AlterObjectSchemaStmt'],
@@ -38,14 +38,17 @@ export class Translator {
   private readonly context: Context
   private readonly sessions = new Map<string, SessionState>()
 
-  /** By the form of statements that were read since the last definition. */
+  /** Caches, per statement template, whether translation changes anything. Any DDL resets it. */
   private forms = newForms()
 
   constructor(private readonly origin: Origin) {
     this.context = new Context(origin)
   }
 
-  /** Translates the next text of a session. `fails`: the input says that it fails, so it changes nothing. */
+  /**
+   * Translates a session's next SQL text. Set `fails` if the input says that it failed, so that it
+   * changes no definition.
+   */
   translate(sql: string, session = '', { fails = false } = {}): Translation {
     const state = this.sessions.get(session) ?? new SessionState((one) => this.translateCached(one))
     this.sessions.set(session, state)
@@ -61,7 +64,7 @@ export class Translator {
     this.sessions.delete(session)
   }
 
-  /** An application sends few forms of statements, and most of them stay as they are. */
+  /** An application sends few distinct statement templates, and most of them need no translation. */
   private translateCached(sql: string): Translation {
     const text = formOf(sql)
     if (text === undefined && /\b(?:create|alter|drop)\b/i.test(sql)) this.forms = newForms()
@@ -74,10 +77,10 @@ export class Translator {
     return all
   }
 
-  /** Several statements that were sent as one text stay one. */
+  /** Translates a multi-statement text into a single text. */
   private translateBatch(sql: string, state: SessionState): Translation {
     const slices = splitStatements(sql)
-    // A function may have semicolons inside.
+    // A function body may contain semicolons.
     if (slices.length < 2 || Source.read(sql)) return state.translate(sql)
     const all = state.translateBatch(slices.map(({ text }) => text))
     const texts = all.filter((one) => typeof one !== 'string')
@@ -140,7 +143,7 @@ export class Translator {
     SelectStmt: (source, node) => {
       const { targetList: [only, ...others] = [], fromClause } = node
       editResults(source, node, this.origin)
-      // `SELECT pg_advisory_lock(1)`, and `SELECT * FROM pg_restore_relation_stats(...)` as pg_dump 18 writes it.
+      // Matches `SELECT pg_advisory_lock(1)` and pg_dump 18's `SELECT * FROM pg_restore_relation_stats(...)`.
       const from = as('List', as('RangeFunction', fromClause?.[0])?.functions?.[0])?.items?.[0]
       const call = as('FuncCall', fromClause ? from : as('ResTarget', only)?.val)
       const called = others.length === 0 ? namesIn(call?.funcname).at(-1) : undefined
@@ -203,7 +206,7 @@ export class Translator {
       if (into?.options || into?.accessMethod)
         source.replace({ from: source.find(/^(?:WITH|USING)$/), to: as }, '')
       if (objtype !== 'OBJECT_MATVIEW') return [source.written()]
-      // It becomes a view: it is filled at the end of a dump, with what it would show then.
+      // A plain view is equivalent for a dump, which refreshes materialized views at its end.
       source.replace({ from: 1, to: 2 }, '')
       const data = source.tokens.findLastIndex((_, at) => source.word(at) === 'WITH')
       if (data > as && source.word(source.tokens.length - 1) === 'DATA')
@@ -228,12 +231,12 @@ export class Translator {
   }
 }
 
-/** Translating takes much longer than making the form of a text. */
+/** Computing a statement's template is much cheaper than translating it. */
 function newForms() {
   return cachedByText((_): { staysAsItIs: boolean } => ({ staysAsItIs: false }))
 }
 
-/** DuckDB has one isolation level, and no savepoints. */
+/** Translates transaction control. DuckDB has one isolation level and no savepoints. */
 function transaction(
   source: Source,
   { kind = 'TRANS_STMT_BEGIN', options = [] }: TransactionStmt,

@@ -5,11 +5,11 @@ import { SCALAR_SPELLINGS } from '../../../types/sql-types.js'
 import { namesIn } from './names.js'
 import type { Range, Source } from './source.js'
 
-/** PostgreSQL's own types that DuckDB has, by the names that its parser gives them. */
+/** PostgreSQL types that DuckDB also has, under the names that PostgreSQL's parser reports. */
 const SHARED: ReadonlySet<string> = new Set([
   ...['int2', 'int4', 'int8', 'float4', 'float8', 'bool', 'text', 'varchar', 'bpchar', 'char'],
   ...['bytea', 'uuid', 'json', 'date', 'time', 'timetz', 'timestamp', 'timestamptz', 'interval'],
-  // DuckDB's other names, which somebody may have written below a dump.
+  // DuckDB's aliases, in case a user has appended DuckDB SQL to a dump.
   ...[
     'datetime',
     'string',
@@ -24,7 +24,7 @@ const SHARED: ReadonlySet<string> = new Set([
   ],
   ...SCALAR_SPELLINGS.map((name) => name.toLowerCase()),
 ])
-/** Those that DuckDB has without a number of digits. */
+/** Types for which DuckDB accepts no precision. */
 const WITHOUT_DIGITS = wordTable<string>({
   time: 'time',
   timetz: 'time with time zone',
@@ -37,7 +37,7 @@ const RENAMED = wordTable<string>({
   ...{ serial2: 'smallint', serial4: 'integer', serial8: 'bigint' },
   ...{ smallserial: 'smallint', serial: 'integer', bigserial: 'bigint' },
 })
-/** Types that become text in any file. In a text that is certainly for PostgreSQL, all others do, too. */
+/** Types that always become text. If the input is known to be for PostgreSQL, all unknown types do too. */
 const ONLY_POSTGRES =
   /^(?:inet|cidr|macaddr8?|money|xml|name|ts(?:vector|query|range)|tstzrange|(?:int[48]|num|date)range|\w+multirange|point|line|lseg|box|path|polygon|circle|pg_lsn|citext|hstore|ltree|varbit)$/
 const FURTHER = wordTable<readonly string[]>({
@@ -48,7 +48,7 @@ const FURTHER = wordTable<readonly string[]>({
   INTERVAL: ['YEAR', 'MONTH', 'DAY', 'HOUR', 'MINUTE', 'SECOND', 'TO'],
 })
 const DIGITS_MAX = 38
-/** `numeric` alone holds any number in PostgreSQL; in DuckDB it has three decimals. */
+/** Replaces a bare `numeric`, which is unbounded in PostgreSQL but has a scale of 3 in DuckDB. */
 const ANY_NUMBER = 'numeric(38,10)'
 
 export interface EnumType {
@@ -57,9 +57,9 @@ export interface EnumType {
   readonly labels: readonly string[]
 }
 
-/** The types of one file, and what was changed of them. */
+/** Tracks the types that an input defines, and the types that were substituted. */
 export class Types {
-  /** What domains and composite types become. */
+  /** The substitute for each domain and composite type. */
   private readonly own = new Map<string, string>()
   /** The current version of each enum, by its name in the input. */
   readonly enums = new Map<string, EnumType>()
@@ -71,12 +71,12 @@ export class Types {
     this.own.set(nameOf(names), becomes)
   }
 
-  /** Whether DuckDB has not the type itself, but what stands for it. */
+  /** Whether the type is a domain or composite type that has been replaced by a substitute. */
   isOther(name: string): boolean {
     return this.own.get(name) !== undefined
   }
 
-  /** Writes a type in words that both sides have. */
+  /** Rewrites a type name to one that both dialects have. */
   edit(source: Source, type: TypeName): void {
     const version = this.enums.get(nameOf(namesIn(type.names)))?.written
     const text = version ?? this.textFor(type)
@@ -91,7 +91,7 @@ export class Types {
     return source.written(rangeOf(source, type)).sql
   }
 
-  /** The type in words that both sides have; undefined if it can stay as it is. */
+  /** Returns a substitute that both dialects have, or undefined if none is needed. */
   private textFor({ names, typmods = [] }: TypeName): string | undefined {
     const parts = namesIn(names)
     const key = nameOf(parts)
@@ -112,7 +112,7 @@ export class Types {
   }
 }
 
-/** Where a type stands, without the brackets of a list. */
+/** Returns the token range of a type name, without array brackets. */
 function rangeOf(source: Source, { location }: TypeName): Range {
   const from = source.at(location)
   const further = FURTHER[source.word(from)] ?? []
@@ -122,7 +122,7 @@ function rangeOf(source: Source, { location }: TypeName): Range {
   return { from, to }
 }
 
-/** The index behind a type and the brackets of a list. */
+/** Returns the token index after a type name and its array brackets. */
 export function endOfType(source: Source, type: TypeName): number {
   let { to } = rangeOf(source, type)
   while (/^(?:ARRAY|\[)$/.test(source.word(to)))

@@ -5,7 +5,10 @@ import { literalFor } from './expressions.js'
 import { as, type Source } from './source.js'
 import { hasKey, type Tables } from './tables.js'
 
-/** Whether a statement names the type of bytes or such a column. In `INSERT ... VALUES` each value has its column. */
+/**
+ * Whether a statement has a `'\x` literal and names bytea or a bytea column. `INSERT ... VALUES` is
+ * left to editInsert.
+ */
 export function meansBytes({ tokens, tree }: Source, tables: Tables): boolean {
   if (!tokens.some(({ text }) => text.startsWith("'\\x"))) return false
   if (as('SelectStmt', as('InsertStmt', tree)?.selectStmt)?.valuesLists) return false
@@ -16,7 +19,10 @@ export function meansBytes({ tokens, tree }: Source, tables: Tables): boolean {
   return tokens.some(({ text }) => names.includes(nameIn(text)))
 }
 
-/** Rewrites lists and bytes in `INSERT INTO t VALUES ...`, and leaves out the values of generated columns. */
+/**
+ * Rewrites array and bytea literals in `INSERT INTO t VALUES ...`, and removes the values of
+ * generated columns.
+ */
 export function editInsert(source: Source, node: InsertStmt, tables: Tables): void {
   const { relation, cols = [], selectStmt, onConflictClause, override } = node
   // An identity column has become a column with a default, which accepts any value.
@@ -26,7 +32,7 @@ export function editInsert(source: Source, node: InsertStmt, tables: Tables): vo
   }
   const table = tables.find(relation)
   if (!table) return
-  // Without a key nothing can be in conflict, and DuckDB asks for one.
+  // DuckDB rejects ON CONFLICT on a table without a key, where nothing can conflict anyway.
   if (onConflictClause && !onConflictClause.infer && !hasKey(table)) {
     const from = source.find(/^ON$/)
     const to = source.find(/^NOTHING$/, from) + 1

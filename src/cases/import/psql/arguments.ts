@@ -35,7 +35,7 @@ function readWord(text: string, start: number, variables: Variables) {
   return { value, end: at }
 }
 
-/** The quoted text from this offset on, or the rest of the line if the quote does not end there. */
+/** Returns the quoted text at this offset, or the rest of the line if the quote is not closed. */
 function quotedAt(text: string, start: number): string {
   const rule =
     text[start] === "'"
@@ -47,7 +47,7 @@ function quotedAt(text: string, start: number): string {
   return rule.exec(text)?.[0] ?? ''
 }
 
-/** A quote that does not end on its line takes the rest of it. */
+/** Decodes a single-quoted argument, which may lack its closing quote. */
 function unescaped(quoted: string): string {
   const isClosed = quoted.length > 1 && quoted.endsWith("'")
   return stringValue(isClosed ? `E${quoted}` : `E${quoted}'`)

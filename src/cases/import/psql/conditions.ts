@@ -1,12 +1,15 @@
 import type { Substitute } from './variables.js'
 
-/** `taken`: executed. `waiting`: no branch was taken yet. `past`: a branch was. `unknown`: nobody can say which. */
+/**
+ * State of an `\if` block. `taken`: the current branch runs. `waiting`: no branch has run yet.
+ * `past`: an earlier one has. `unknown`: the condition cannot be evaluated.
+ */
 type Branch = 'taken' | 'waiting' | 'past' | 'unknown'
 
 export class Conditions {
   private readonly open: Branch[] = []
 
-  /** Why psql does not execute what stands here; undefined if it does. */
+  /** Explains why the current line is skipped. Returns undefined if psql would execute it. */
   leftOut(): string | undefined {
     const branch = this.open.find((one) => one !== 'taken')
     if (branch === undefined) return undefined
@@ -34,7 +37,10 @@ function branchOf(condition: Substitute | undefined): Branch {
   return isTrue(condition?.text ?? '') ? 'taken' : 'waiting'
 }
 
-/** psql takes any beginning of `true` and `yes`, `on` and `1`. Everything else is false or an error, which is false. */
+/**
+ * psql accepts `on`, `1` and any prefix of `true` or `yes`. Anything else, even an invalid value,
+ * is false.
+ */
 function isTrue(text: string): boolean {
   const word = text.toLowerCase()
   return word === '1' || word === 'on' || /^(?:t|tr|tru|true|y|ye|yes)$/.test(word)

@@ -4,11 +4,11 @@ import { stringValue } from '../../../sql/string-value.js'
 
 interface CopyCommand {
   readonly sql: string
-  /** Undefined for the lines of the script up to `\.`. */
+  /** Undefined if the data follows inline, up to `\.`. */
   readonly file: string | undefined
 }
 
-/** Reads what follows `\copy` on its line. Otherwise it says why the command is not followed. */
+/** Parses the arguments of `\copy`, or returns the reason to skip the command. */
 export function readCopyCommand(line: string): CopyCommand | { readonly because: string } {
   const tokens = significantTokens(line)
   const outer = [...outsideBrackets(tokens, 0, tokens.length)]

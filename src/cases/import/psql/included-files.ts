@@ -17,7 +17,10 @@ export interface IncludePlaces {
   readonly root: string
 }
 
-/** Files must be in the script's own folder tree: a script from elsewhere must not bring others into a case. */
+/**
+ * Reads the files that a script includes. They must be below its folder, so that an untrusted
+ * script cannot pull other files into a case.
+ */
 export class IncludedFiles {
   /** The absolute path of each file that was read. */
   readonly paths: string[] = []
@@ -26,7 +29,7 @@ export class IncludedFiles {
 
   constructor(private readonly scriptName: string) {}
 
-  /** Throws UsageError for a file that is none, and behind the limit. */
+  /** Throws UsageError if the path is not a regular file, or if a limit on included files is exceeded. */
   read(name: string, { folders, root }: IncludePlaces): IncludedFile {
     let because: string = NOT_THERE
     for (const path of new Set(folders.map((folder) => resolve(folder, name)))) {
@@ -40,7 +43,7 @@ export class IncludedFiles {
         because = "names a file outside of the script's folder"
       } catch (error) {
         if (error instanceof UsageError) throw error
-        // Another folder may have it.
+        // Try the next folder.
       }
     }
     return { because }

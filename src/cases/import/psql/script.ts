@@ -48,7 +48,7 @@ interface Source {
   /** The line of the main script that includes the file; undefined for the main script. */
   readonly mainLine?: number
   at: number
-  /** Everything before this offset was written, or belongs to no statement. */
+  /** Text before this offset is already in the query buffer, or is not part of any statement. */
   taken: number
 }
 
@@ -59,11 +59,11 @@ interface QueryBuffer {
   because: string | undefined
 }
 
-/** A COPY whose data are the lines that follow it. */
+/** A COPY whose data follows inline. */
 interface OpenCopy {
   readonly sql: string
   readonly place: Place
-  /** Undefined if the statement is left out. */
+  /** Undefined if the statement is skipped. */
   readonly manner: Manner | undefined
   readonly isBegun: boolean
   /** Whether the file may end without any data, which `\copy` does not allow. */
@@ -85,20 +85,23 @@ const INCLUDES: ReadonlySet<string> = new Set(['i', 'include', 'ir', 'include_re
 /** Commands whose arguments are the whole line, even with a backslash in it. */
 const WHOLE_LINE: ReadonlySet<string> = new Set(['copy', '!', 'h', 'help', 'ef', 'ev', 'sf', 'sv'])
 
-/** psql's own part of a script. A statement whose value only a run can give is left out with its line. */
+/**
+ * Interprets psql's commands and variables in a script. Statements that depend on run-time values
+ * are skipped and reported.
+ */
 export class ScriptReader {
-  /** What the main script has behind the last whole statement, and where. */
+  /** The unconsumed tail of the main script, and its position. */
   private rest = { text: '', line: 1, at: 0 }
   private readonly variables = new Variables()
   private readonly conditions = new Conditions()
   readonly includes: IncludedFiles
   private readonly including: string[]
   private buffer = emptyBuffer()
-  /** What `\g` sends again if no statement stands before it. */
+  /** The previous query, which `\g` resends if the buffer is empty. */
   private last: QueryBuffer | undefined
   private bound: readonly string[] | undefined
   private copying: OpenCopy | undefined
-  /** The one to which psql connects if nobody names another. */
+  /** The current database. It is assumed to be `postgres` until a `\connect`. */
   private database = 'postgres'
 
   private readonly mainFile: string
@@ -137,7 +140,7 @@ export class ScriptReader {
     return this.sections.isDown ? 'is part of a down migration' : this.conditions.leftOut()
   }
 
-  /** Reads the next whole lines. The rows of a long COPY come in parts, each with a statement of its own. */
+  /** Reads the next chunk of complete lines. A long COPY is split into one statement per chunk. */
   read(text: string, isLast: boolean): void {
     const { rest, mainFile } = this
     const source = { ...sourceOf(mainFile, rest.text + text, rest.line), isWhole: isLast }
@@ -162,7 +165,7 @@ export class ScriptReader {
     if (this.isBegun()) this.send(source)
   }
 
-  /** Skips a prompt, a fence or a line of output. False if there is none here. */
+  /** Skips a prompt, a Markdown fence or a line of output. Returns false if there is none. */
   private skipDecoration(source: Source): boolean {
     const { text, at } = source
     const found = source.mainLine === undefined && this.transcript.match(text, at, this.isBegun())
@@ -179,7 +182,7 @@ export class ScriptReader {
     return true
   }
 
-  /** Reads the next token. False if more text may change what it is. */
+  /** Consumes the next token. Returns false if it needs more input. */
   private token(source: Source): boolean {
     if (this.skipDecoration(source)) return true
     const token = this.transcript.readToken(source.text, source.at)
@@ -224,7 +227,7 @@ export class ScriptReader {
     this.buffer.place ??= this.placeAt(source, at)
   }
 
-  /** Passes over whitespace and comments. Between statements, these may be directives. */
+  /** Skips whitespace or a comment. Between statements, a comment may be a directive. */
   private between(source: Source, token: Token): boolean {
     const { text } = source
     source.at += token.text.length
@@ -321,14 +324,17 @@ export class ScriptReader {
     else if (!this.setBy(word, words)) this.leaveCommand(written, command.place)
   }
 
-  /** `\connect shop`: a connection string names the database, too, and `-` stands for the one before. */
+  /**
+   * Handles `\connect`. The argument is a database name, a connection string, or `-` for the
+   * current database.
+   */
   private connect([first]: Command['words']): void {
     const text = first && 'text' in first ? first.text : '-'
     const name = /\bdbname=(\S+)/.exec(text)?.[1] ?? /^\w+:\/\/[^/]*\/([^?]+)/.exec(text)?.[1]
     if (text !== '-') this.database = name ?? text
   }
 
-  /** Obeys a command that changes a variable or the statement before it; false for any other command. */
+  /** Runs a command that changes a variable or the query buffer. Returns false for any other command. */
   private setBy(word: string, words: Command['words']): boolean {
     const known = knownWords(words)
     const variable = word === 'prompt' ? words.at(-1) : words[0]
@@ -345,7 +351,7 @@ export class ScriptReader {
     return true
   }
 
-  /** A command of DuckDB's shell: `.read 'parts/a.sql'` is its `\i`. */
+  /** Handles a dot command of the DuckDB shell. `.read 'parts/a.sql'` works like `\i`; others are skipped. */
   private dotCommand(source: Source): void {
     const place = this.placeAt(source, source.at)
     const written = this.restOfLine(source)
@@ -363,13 +369,13 @@ export class ScriptReader {
 
   private include({ word, words, written, place }: Command): void {
     const known = knownWords(words)
-    // `\ir` looks beside the file in which it stands.
+    // `\ir` resolves its path relative to the including file.
     const folder = dirname(
       word.startsWith('ir') || word.endsWith('relative') ? place.file : this.mainFile,
     )
     const found =
       'because' in known ? known : this.includes.read(known[0] ?? '', this.placesFrom(folder))
-    // What follows would find no table, and nobody would see why.
+    // Fail here: otherwise later statements would fail on missing tables, with no hint at the cause.
     if ('because' in found && found.because === NOT_THERE)
       this.plan.fail(place, `${written.trim()} ${NOT_THERE}`, 'Put it there, or take the line out.')
     if ('because' in found) this.leave(found.because, written, place)
@@ -386,7 +392,7 @@ export class ScriptReader {
     }
   }
 
-  /** `\copy t from 'file'`: the statement that psql sends for it, with the data of the file. */
+  /** Converts `\copy t from 'file'` to the COPY that psql sends, with the file's contents as data. */
   private copy(line: string, place: Place): void {
     const command = readCopyCommand(line)
     if ('because' in command) this.leave(command.because, `\\copy${line}`, place)
@@ -403,7 +409,7 @@ export class ScriptReader {
     }
   }
 
-  /** psql looks for relative names where it was started, which is often the folder of the script. */
+  /** psql resolves relative paths against its working directory, which is often the script's folder. */
   private placesFrom(folder: string): IncludePlaces {
     return { folders: [folder, '.'], root: dirname(this.mainFile) }
   }
@@ -420,7 +426,7 @@ export class ScriptReader {
     if (word === 'gexec') this.leave('are made by \\gexec while the script runs', sql, place)
   }
 
-  /** Adds the statement in the buffer to the plan, or begins to read its data if that follows. */
+  /** Adds the buffered statement to the plan, or starts reading its inline COPY data. */
   private send(source: Source, how: Manner = {}): void {
     const { bound, buffer } = this
     const { place = this.placeAt(source, source.at), because, semicolons } = buffer
@@ -456,13 +462,16 @@ export class ScriptReader {
         const statement = this.plan.statement(sql, at, placeAt)
         this.plan.push(sql.slice(start, at) + statement.sql, place, manner)
         at = statement.end
-        // What stands before the first statement is a comment of it.
+        // Only the first statement keeps its leading comments.
         start = sql.length
       } else at += token.text.length
     }
   }
 
-  /** Adds a COPY with the lines up to `\\.`, or with those that are there. False if more text is needed. */
+  /**
+   * Adds a COPY with its inline data up to `\.`, or with the rows read so far. Returns false if it
+   * needs more input.
+   */
   private data(source: Source, copy: OpenCopy): boolean {
     const { text, at } = source
     const { sql, place, manner, isBegun, mayLack } = copy
@@ -522,7 +531,7 @@ function emptyBuffer(): QueryBuffer {
   return { sql: '', place: undefined, semicolons: new SemicolonRule(), because: undefined }
 }
 
-/** Values of `\bind` have no type, as literals have none. */
+/** Inlines `\bind` values as string literals, since both are untyped. */
 function withValues(sql: string, values: readonly string[]): string {
   const literals = values.map(quoteString)
   return replaceNumbered(sql, (number) => literals[number - 1])

@@ -2,7 +2,7 @@ import type { Token } from '../../../sql/lexer.js'
 
 /** Decides which semicolons are part of a statement: those in CREATE RULE and in functions, and `\;`. */
 export class SemicolonRule {
-  /** Whether the text has a semicolon inside, so that it must be sent as it is. */
+  /** Whether the text contains a semicolon, so that it must be sent unsplit. */
   isBatch = false
   private readonly firstWords: string[] = []
   private depth = 0
@@ -33,7 +33,7 @@ export class SemicolonRule {
     if (word === 'END' && this.blocks > 0) this.blocks -= 1
   }
 
-  /** `CREATE OR REPLACE FUNCTION`: the first words up to the kind of object, or all that are kept. */
+  /** Returns the leading words of a CREATE up to the object kind, such as `CREATE OR REPLACE FUNCTION`. */
   private head(kind: RegExp): string {
     const at = this.firstWords.findIndex((word) => kind.test(word))
     const words = at < 0 ? this.firstWords : this.firstWords.slice(0, at + 1)

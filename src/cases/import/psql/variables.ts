@@ -2,7 +2,7 @@ import { limitText, NESTING_MAX, SETTINGS_LENGTH_MAX } from '../../../model/limi
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { significantTokens, tokenAt } from '../../../sql/lexer.js'
 
-/** What takes the place of a variable, or why that is only known while the script runs. */
+/** A variable's value, or the reason why it is known only at run time. */
 export type Substitute = { readonly text: string } | { readonly because: string }
 
 export type Substitution = Substitute & { readonly length: number }
@@ -10,14 +10,17 @@ export type Substitution = Substitute & { readonly length: number }
 const NAME = '[A-Za-z0-9_\\u0080-\\uffff]+'
 const VARIABLE = new RegExp(`:(?:'(${NAME})'|"(${NAME})"|\\{\\?(${NAME})\\}|(${NAME}))`, 'y')
 
-/** Variables that psql itself sets, from the connection or from the last answer. */
+/** Variables that psql sets itself, from the connection or the last result. */
 const OF_PSQL =
   /^(?:AUTOCOMMIT|DBNAME|ENCODING|ERROR|HOST|LAST_ERROR_\w+|PORT|ROW_COUNT|SERVER_VERSION_\w+|SHELL_\w+|SQLSTATE|USER|VERSION\w*)$/
 
-/** Like psql, it leaves a variable that is not set as it stands: `a[1:n]` and `{'k':v}` are no variables. */
+/**
+ * psql's variables. As in psql, an unset variable is left alone, which keeps `a[1:n]` and `{'k':v}`
+ * intact.
+ */
 export class Variables {
   private readonly values = new Map<string, Substitute>()
-  /** The prefixes of `\gset` after queries whose columns cannot be told from their text. */
+  /** The `\gset` prefixes of queries with `*`, whose column names are unknown. */
   private readonly openPrefixes: string[] = []
   private length = 0
 
@@ -29,7 +32,7 @@ export class Variables {
     this.values.delete(name)
   }
 
-  /** Marks the variables that `\gset` makes of the columns of a query: each word of it may name a column. */
+  /** Marks the variables that `\gset` may set as unknown. Any word of the query could be a column name. */
   setByQuery(sql: string, prefix: string): void {
     const tokens = significantTokens(sql)
     for (const { kind, text } of tokens) {
@@ -43,7 +46,10 @@ export class Variables {
     if (isOpen) this.openPrefixes.push(prefix)
   }
 
-  /** The variable that begins with the colon at this offset; undefined if there is none, or if it is not set. */
+  /**
+   * Resolves the variable whose colon is at this offset. Returns undefined if there is none or it
+   * is unset.
+   */
   at(text: string, start: number, isInside: readonly string[] = []): Substitution | undefined {
     VARIABLE.lastIndex = start
     const [whole, quoted, identifier, tested, plain] = VARIABLE.exec(text) ?? []
@@ -76,7 +82,7 @@ export class Variables {
     return isMade && !/^\d/.test(name) ? { because: BY_GSET } : undefined
   }
 
-  /** A value may contain variables, too; psql does not expand one inside of itself. */
+  /** Expands variables nested in a value. As in psql, a variable is not expanded inside itself. */
   private expand(text: string, isInside: readonly string[]): Substitute {
     let expanded = ''
     for (let at = 0; at < text.length; ) {

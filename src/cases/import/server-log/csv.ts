@@ -6,21 +6,21 @@ export interface CsvRecord {
   readonly fields: readonly string[]
 }
 
-/** Reads comma-separated values; spreadsheets in many countries write semicolons or tabs instead of the commas. */
+/** Parses CSV. The delimiter is an option because spreadsheets in many locales write semicolons or tabs. */
 export function readCsv(text: string, delimiter = ',') {
   const records: CsvRecord[] = []
   let line = 1
   const keep = (fields: string[]) => {
     const isEmpty = fields.length === 1 && fields[0] === ''
     if (!isEmpty) records.push({ line, fields })
-    // The parser's own count takes CR LF inside of a field for two lines.
+    // The parser's own line count is wrong: it counts CR LF inside a field as two lines.
     line += 1 + fields.reduce((sum, field) => sum + countOf('\n', field), 0)
     return null
   }
   try {
     parse(text, {
       delimiter,
-      // Line breaks inside of a field may differ from those between records.
+      // Line breaks inside a field may differ from those between records.
       record_delimiter: ['\r\n', '\n'],
       relax_column_count: true,
       on_record: keep,

@@ -8,11 +8,11 @@ export interface LogEntry {
   readonly line: number
   readonly session: string
   readonly database?: string
-  /** Milliseconds since 1970; undefined if the log has no time that can be read. */
+  /** Milliseconds since 1970. Undefined if the log has no parsable timestamp. */
   readonly timeMs: number | undefined
   /** In the language of the session's messages: `LOG`, `ERROR`, `FEHLER`. */
   readonly severity: string
-  /** Empty where the log does not have it. */
+  /** Empty if the log does not record it. */
   readonly sqlstate: string
   readonly message: string
   readonly detail: string
@@ -36,7 +36,7 @@ export interface LogEntries {
   readonly hasOneSession?: boolean
 }
 
-/** Where a text begins that is only a part of a log, and what is known from the parts before it. */
+/** The state that carries over from one chunk of a log to the next. */
 export interface LogPlace {
   readonly linesBefore: number
   readonly clock: LogClock
@@ -48,20 +48,23 @@ export function logBegin(): LogPlace {
   return { linesBefore: 0, clock: new LogClock(), sessions: new ProcessSessions() }
 }
 
-/** The start of a csvlog record: a time, then more fields than a prefix of a log on stderr has. */
+/** Matches the start of a csvlog record: a timestamp, then more fields than any stderr log prefix has. */
 export const CSVLOG =
   /^"?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:[.,]\d+)?(?: ?[^\s",;]+)?"?([,;\t])(?:[^\n]*?\1){8}/m
 
 /** The number of columns in PostgreSQL up to 12, in 13 (which added the backend type), and from 14 on (two more). */
 const COLUMN_COUNTS = [23, 24, 26]
 const COLUMNS_MAX = 26
-/** A record with fewer columns has no message. Spreadsheets leave out empty columns at the end. */
+/** A record with fewer columns has no message. Spreadsheets drop trailing empty columns. */
 const COLUMNS_MIN = 14
 
 const NOT_CHANGED =
   'Name a csvlog as PostgreSQL wrote it, or read the jsonlog or the .log file of the same time.'
 
-/** Reads a csvlog of PostgreSQL 9.5 to 18, also as a spreadsheet saved it. Throws UsageError with the line. */
+/**
+ * Reads a csvlog of PostgreSQL 9.5 to 18, even if a spreadsheet has re-saved it. Throws UsageError
+ * with the line.
+ */
 export function readCsvLog(
   text: string,
   fileName: string,
@@ -89,7 +92,7 @@ export function readCsvLog(
   return { entries, isTorn: isTorn || isCut }
 }
 
-/** Names of columns, as PostgreSQL's documentation gives them to a table for csvlogs. */
+/** Whether this is a header row, with the column names from PostgreSQL's documentation. */
 function isHeading(fields: readonly string[]): boolean {
   return fields[0]?.trim().toLowerCase() === 'log_time'
 }
@@ -98,7 +101,7 @@ function isUnfinished(last: CsvRecord | undefined, first: CsvRecord | undefined)
   return last !== first && (last?.fields.length ?? 0) < (first?.fields.length ?? 0)
 }
 
-/** The longest text that a cell of Excel holds. */
+/** Excel's limit on the length of a cell. */
 const CELL_LENGTH_MAX = 32_767
 
 function checkRecord(
@@ -129,7 +132,7 @@ function checkRecord(
   }
 }
 
-/** Reads each field by its column in a csvlog, as PostgreSQL's documentation numbers them, or its name in a jsonlog. */
+/** Builds an entry. `field` looks a value up by its csvlog column number or its jsonlog key. */
 function entryOf(line: number, clock: LogClock, field: (column: number, name: string) => string) {
   const sqlstate = field(12, 'state_code')
   return {
@@ -138,7 +141,7 @@ function entryOf(line: number, clock: LogClock, field: (column: number, name: st
     database: field(2, 'dbname') || undefined,
     timeMs: clock.read(field(0, 'timestamp')),
     severity: field(11, 'error_severity'),
-    // To a spreadsheet 00000 is the number 0.
+    // A spreadsheet turns 00000 into 0.
     sqlstate: /^\d{1,4}$/.test(sqlstate) ? sqlstate.padStart(5, '0') : sqlstate,
     message: field(13, 'message'),
     detail: field(14, 'detail'),

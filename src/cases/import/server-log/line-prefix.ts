@@ -4,7 +4,10 @@ import { ANY_LABEL } from './message.js'
 
 const DATE_TIME = '\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d'
 
-/** Names may hold any sign, so the text behind them decides where they end; a limit keeps the search short. */
+/**
+ * Names may contain any character, so the following text delimits them. The length limit bounds
+ * backtracking.
+ */
 const NAME = '.{0,64}?'
 const HOST = '\\S{0,255}?'
 
@@ -31,19 +34,19 @@ const ESCAPES: Readonly<Record<string, string>> = {
   Q: '-?\\d+',
 }
 
-/** The escapes whose values are read, by the name that they get. */
+/** The escapes whose values are captured, with their group names. */
 const READ: Readonly<Record<string, string>> = {
   ...{ t: 'time', m: 'time', n: 'time', p: 'pid', c: 'id', s: 'start', r: 'remote', e: 'sqlstate' },
   ...{ d: 'database', l: 'number' },
 }
 
-/** The first line of an entry, or of one of its parts: what the prefix tells, a label and a text. */
+/** A line that starts an entry or one of its parts: the prefix's fields, a label and the text. */
 export interface PrefixedLine {
   readonly time: string
-  /** Empty if the prefix does not tell one session from another. */
+  /** Empty if the prefix does not identify the session. */
   readonly session: string
   readonly database: string
-  /** The number of the line among those of its session, from 1; undefined if the prefix does not tell it. */
+  /** The 1-based line number within the session (`%l`). Undefined if the prefix lacks it. */
   readonly number: number | undefined
   readonly sqlstate: string
   readonly label: string
@@ -97,7 +100,7 @@ function patternOf(prefix: string): string {
     const group = isNew ? `(?<${name}>${pattern})` : `(?:${pattern})`
     return width === '' ? group : ` *${group} *`
   })
-  // Behind %q stands what only sessions have, and not the processes of the server.
+  // Only client sessions write the part after %q; background processes omit it.
   return `${parts.join('')}${isOptional ? ')??' : ''}`
 }
 
@@ -105,7 +108,10 @@ function literal(text: string): string {
   return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }
 
-/** The usual prefixes of distributions and clouds. One that tells more stands before one that matches the same lines. */
+/**
+ * Common prefixes of distributions and cloud providers. If two match the same lines, the more
+ * informative one is first.
+ */
 const USUAL = [
   '%m [%p] %q%u@%d ',
   '%t [%p]: [%l-1] user=%u,db=%d,app=%a,client=%h ',
@@ -129,7 +135,7 @@ const USUAL = [
 
 const SAMPLE_LINES = 200
 
-/** The usual prefix that fits the most lines; undefined if none fits any. */
+/** Returns the common prefix that matches the most lines, or undefined if none matches. */
 export function usualPrefix(lines: readonly string[]): string | undefined {
   const sample = lines.filter((line) => line !== '' && !/^\s/.test(line)).slice(0, SAMPLE_LINES)
   let best: { readonly prefix: string; readonly count: number } | undefined

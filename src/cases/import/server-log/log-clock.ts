@@ -10,21 +10,24 @@ const OFFSET_MINUTES: Readonly<Record<string, number>> = {
   ...{ AWST: 480, ACST: 570, ACDT: 630, AEST: 600, AEDT: 660, NZST: 720, NZDT: 780 },
 }
 
-/** A clock that goes back further than this was not set by a change of zones. */
+/** A larger backward jump is not treated as a daylight saving change. */
 const CHANGE_MS_MAX = 3 * 60 * MINUTE_MS
-/** Entries of several sessions may be out of order by a moment. */
+/** Entries of different sessions may be out of order by up to this much. */
 const DISORDER_MS_MAX = 5 * MINUTE_MS
 
 const TIME =
   /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[.,](\d+))? ?(?:([+-]\d\d)(?::?(\d\d))?|(\S*))$/
 
-/** The times of a log. Where a zone is not known, the order of the entries says when its clock was set back. */
+/** Parses log timestamps. For an unknown time zone, it infers clock changes from the order of the entries. */
 export class LogClock {
-  /** By name of the zone: what the order of the log adds to its times. */
+  /** The inferred offset to add to the timestamps of each zone name. */
   private readonly corrections = new Map<string, number>()
   private lastMs: number | undefined
 
-  /** Milliseconds since 1970 of `2026-11-22 19:25:01.123 CET`; undefined if the text is no time. */
+  /**
+   * Converts `2026-11-22 19:25:01.123 CET` to milliseconds since 1970. Returns undefined if it is
+   * not a timestamp.
+   */
   read(text: string): number | undefined {
     if (/^\d{9,11}\.\d{3}$/.test(text)) return Math.round(Number(text) * 1000)
     const [, date, time, fraction = '0', hours, minutes = '00', zone = ''] = TIME.exec(text) ?? []

@@ -1,4 +1,4 @@
-/** PostgreSQL's words for logged statements in all its languages, from src/backend/po/ of versions 15 and 18. */
+/** PostgreSQL's log keywords in all its languages, from src/backend/po/ of versions 15 and 18. */
 const WORDS = {
   /** `statement: SELECT 1` */
   statement: `
@@ -44,7 +44,7 @@ const WORDS = {
     connessione autorizzata|接続の認証完了|შეერთება ავტორიზებულია|연결 인증|conexão autorizada|
     подключение авторизовано|anslutning auktoriserad|підключення авторизовано|连接已授权|連線已授權
   `,
-  /** The severity of what is logged on request, such as statements. */
+  /** The LOG severity, which logged statements have. */
   log: `LOG|ჟურნალი|로그|DZIENNIK|СООБЩЕНИЕ|LOGG|ЗАПИСУВАННЯ|日志|日誌`,
   notice: `
     DEBUG|INFO|NOTICE|WARNING|HINWEIS|WARNUNG|ATTENTION|PERINGATAN|NOTIFICA|ATTENZIONE|
@@ -58,7 +58,7 @@ const WORDS = {
     HATA|ÖLÜMCÜL (FATAL)|KRİTİK|ПОМИЛКА|ФАТАЛЬНО|ПАНІКА|错误|致命错误|灾难性错误|比致命错误还过分的错误|錯誤|
     致命錯誤|嚴重錯誤
   `,
-  /** The labels of further lines of an entry, with their text behind two spaces. */
+  /** The labels of an entry's secondary lines. Their text follows after two spaces. */
   detail: `
     DETAIL|DETALLE|DÉTAIL|DETIL|DETTAGLI|詳細|დეტალები|상세정보|SZCZEGÓŁY|DETALHE|ПОДРОБНОСТИ|
     DETALJ|AYRINTI|ВІДОМОСТІ|详情|详细信息|詳情
@@ -84,7 +84,10 @@ const WORDS = {
 
 export type Meaning = keyof typeof WORDS
 
-/** All words with this meaning, the longest first, so that an alternative never hides a longer one. */
+/**
+ * Lists all translations of a keyword, longest first, so that a regex alternative never shadows a
+ * longer one.
+ */
 export function wordsFor(meaning: Meaning): readonly string[] {
   return WORDS[meaning]
     .split('|')

@@ -2,12 +2,15 @@ import { anyOf, type Meaning, wordsFor } from './log-words.js'
 
 export interface LoggedText {
   readonly durationMs: number | undefined
-  /** `fetch`: more rows of a portal that was executed before. Undefined for a duration without a text. */
+  /** `fetch` reads more rows from an already executed portal. Undefined for a duration without SQL. */
   readonly what: 'statement' | 'execute' | 'fetch' | 'fastpath' | undefined
   readonly sql: string
 }
 
-/** The beginning of a message. A log that was copied from a web page has no-break spaces, and others a space before the text. */
+/**
+ * Builds a pattern for the start of a message. It allows leading spaces, and the no-break spaces of
+ * a log copied from a web page.
+ */
 function beginning(source: string): RegExp {
   return new RegExp(`^ *${source}`.replaceAll(' ', '[ \\u00a0]'), 'iu')
 }
@@ -17,7 +20,7 @@ const DURATION = beginning(
   `(?:${anyOf('duration')}) ?:? ?(\\d{1,12}(?:\\.\\d+)?) ?[^\\s\\d]{1,12}\\s*`,
 )
 
-/** A language without spaces writes the name of the statement directly behind the word. */
+/** Languages without spaces put the statement name directly after the keyword. */
 const GAP = '(?: |(?<=[^\\x00-\\x7f]))'
 
 const TEXTS = (
@@ -29,7 +32,10 @@ const TEXTS = (
   ] as const
 ).map(([what, pattern]) => ({ what, pattern: beginning(pattern) }))
 
-/** `duration: 1.5 ms  execute S_1: SELECT ...`; either half may be missing. `parse` and `bind` do not count. */
+/**
+ * Parses `duration: 1.5 ms execute S_1: SELECT ...`. Either half may be missing. Ignores `parse`
+ * and `bind` entries.
+ */
 export function readMessage(message: string): LoggedText | undefined {
   const duration = DURATION.exec(message)
   const durationMs = duration ? Number(duration[1]) : undefined
@@ -43,7 +49,7 @@ export function readMessage(message: string): LoggedText | undefined {
 
 export type Severity = 'log' | 'notice' | 'error'
 
-/** The severity that a word of any language stands for. For an unknown word the SQLSTATE decides. */
+/** Classifies a severity label in any language. For an unknown label, the SQLSTATE decides. */
 export function severityOf(word: string, sqlstate: string): Severity {
   const known = labelOf(word.trim())
   if (known === 'log' || known === 'notice' || known === 'error') return known
@@ -73,7 +79,7 @@ export function labelOf(word: string): Label | undefined {
   return LABEL_OF.get(word)
 }
 
-/** The most frequent errors of PostgreSQL, in English, with the first digits of their SQLSTATE. */
+/** PostgreSQL's most frequent English error messages, with their SQLSTATE or its class. */
 const SQLSTATES: readonly (readonly [RegExp, string])[] = [
   [/^syntax error /, '42601'],
   [/^(?:unterminated|trailing junk after) /, '42601'],
@@ -87,7 +93,7 @@ const SQLSTATES: readonly (readonly [RegExp, string])[] = [
   [/^permission denied /, '42501'],
 ]
 
-/** Empty if it cannot be told, such as for a message in another language. */
+/** Guesses the SQLSTATE from an English message. Returns an empty string if no pattern matches. */
 export function sqlstateOfMessage(message: string): string {
   const text = message.replace(/ at character \d+$/, '')
   return SQLSTATES.find(([pattern]) => pattern.test(text))?.[1] ?? ''

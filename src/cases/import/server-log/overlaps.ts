@@ -5,7 +5,10 @@ import { endsTransaction, HEAD_LENGTH, writtenTable } from './waits.js'
 
 type SentText = Pick<TraceRecord, 'connection' | 'sql' | 'failed' | 'waits'>
 
-/** Moves a transaction that changes what another has written meanwhile to its end: DuckDB would refuse it. */
+/**
+ * If a transaction updates a table that another one wrote in the meantime, moves all its statements
+ * to where it ends. DuckDB would otherwise report a conflict.
+ */
 export function withoutOverlaps<T extends SentText>(texts: readonly T[]): readonly T[] {
   const late = new Overlaps()
   for (const [index, text] of texts.entries()) late.add(text, index)
@@ -17,7 +20,7 @@ export function withoutOverlaps<T extends SentText>(texts: readonly T[]): readon
   ])
 }
 
-/** Nobody is left for whom it waits. */
+/** A moved statement runs after its blocker, so it no longer waits. */
 function withoutWaiting<T extends SentText>(text: T | undefined): readonly T[] {
   return text ? [text.waits ? { ...text, waits: undefined } : text] : []
 }
@@ -25,18 +28,18 @@ function withoutWaiting<T extends SentText>(text: T | undefined): readonly T[] {
 interface OpenTransaction {
   readonly texts: number[]
   readonly written: Set<string>
-  /** The tables of which it has changed rows that were there. Two sessions can insert at the same time. */
+  /** The tables whose existing rows it has changed. Concurrent inserts do not conflict. */
   readonly changed: Set<string>
-  /** The index of the first text that reads or writes. From then on DuckDB shows it nothing newer. */
+  /** The index of its first read or write, at which DuckDB takes the snapshot. */
   since: number | undefined
 }
 
-/** Finds the transactions that come too late for what they write, in one pass. */
+/** Finds, in one pass, the transactions that change a table that was committed to after their snapshot. */
 class Overlaps {
-  /** By the index of the text that ends it: the other texts of such a transaction. */
+  /** Maps the last statement of each such transaction to its other statements, by index. */
   readonly byEnd = new Map<number, readonly number[]>()
   private readonly open = new Map<string, OpenTransaction>()
-  /** By table: the index of the text that has committed the last change to it. */
+  /** For each table, the index of the statement that committed its latest change. */
   private readonly committed = new Map<string, number>()
 
   add({ connection, sql, failed }: SentText, index: number): void {

@@ -5,7 +5,7 @@ import { untypedLiteral } from '../untyped-value.js'
 /** The values of `$1`, `$2`, ... by number; null stands for NULL. */
 export type LoggedParameters = ReadonlyMap<number, string | null>
 
-/** The words before the list are translated: `Parameters: $1 = ...`, `Portal »« mit Parametern: $1 = ...`. */
+/** The label before the list is localized: `Parameters: $1 = ...`, `Portal »« mit Parametern: $1 = ...`. */
 const LIST = /(?:^|\n)[^\n$']{0,200}(?=\$\d+ = (?:NULL|'))/
 const NAME = /(?:, )?\$(\d+) = (NULL|')/y
 
@@ -26,18 +26,21 @@ export function readParameters(text: string): LoggedParameters {
   return values
 }
 
-/** What PostgreSQL puts in place of the rest of a value that is longer than `log_parameter_max_length`. */
+/** PostgreSQL's suffix for a value truncated at `log_parameter_max_length`. */
 const CUT = '...'
-/** PostgreSQL cuts before a character that does not fit as a whole. */
+/** PostgreSQL truncates at a character boundary, so up to this many bytes before the limit. */
 const CHARACTER_BYTES_MAX = 4
 
-/** `longestBytes`: a value of this length was logged as a whole, so there was no limit below it. */
+/**
+ * Whether a value may be truncated. A value of `longestBytes` was logged in full, so the limit is
+ * at least that.
+ */
 export function mayBeCut(value: string | null, longestBytes: number): boolean {
   if (!value?.endsWith(CUT)) return false
   return longestBytes < Buffer.byteLength(value) - CUT.length + CHARACTER_BYTES_MAX
 }
 
-/** The length in bytes of the longest value that was certainly logged as a whole. */
+/** Returns the length in bytes of the longest value that was certainly not truncated. */
 export function longestWhole(lists: Iterable<LoggedParameters>): number {
   let longest = 0
   for (const list of lists) {
@@ -49,7 +52,10 @@ export function longestWhole(lists: Iterable<LoggedParameters>): number {
   return longest
 }
 
-/** The log does not contain the types of parameters. Undefined if a value is missing in it. */
+/**
+ * Inlines the parameters as untyped literals, since the log has no types. Returns undefined if a
+ * value is missing.
+ */
 export function inlined(sql: string, parameters: LoggedParameters): string | undefined {
   let isComplete = true
   const text = replaceNumbered(sql, (number, tokens, at) => {

@@ -3,21 +3,21 @@ import { anyOf } from './log-words.js'
 
 const RECEIVED = new RegExp(`^(?:${anyOf('received')}) ?:`, 'iu')
 
-/** `connection authorized: user=me database=shop`, in which the words are translated. */
+/** Matches `connection authorized: user=me database=shop` in any language. */
 const AUTHORIZED = new RegExp(
   `^(?:${anyOf('authorized')}) ?: \\S+=\\S+ (?:base de données |database |[^\\s=]+=)(\\S+)`,
   'iu',
 )
 
 interface LoggedLine {
-  /** What the prefix tells of the session: often no more than the number of its process. */
+  /** The session as identified by the prefix, often only a process id. */
   readonly session: string
-  /** The number of the line among those of its session, from 1. */
+  /** The 1-based line number within the session. */
   readonly number: number | undefined
   readonly text: string
 }
 
-/** Tells sessions apart whose processes had the same number, because an operating system gives it again. */
+/** Distinguishes sessions with the same process id, which the operating system reuses. */
 export class ProcessSessions {
   private readonly last = new Map<string, { turn: number; number: number; database: string }>()
 

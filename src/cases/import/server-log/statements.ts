@@ -25,17 +25,20 @@ interface LoggedRecord extends TraceRecord {
   readonly logged: string
 }
 
-/** A text of which later entries may tell more. */
+/** A logged statement. Later entries may add its duration or error. */
 interface Sent {
   record: LoggedRecord
-  /** Whether it was given away already when texts were taken for the last time. */
+  /** Whether the previous call of `take` has already returned it. */
   isOld: boolean
 }
 
-/** The most texts of an open transaction that are remembered to find out who waits for it. */
+/** How many statements of an open transaction are kept for detecting lock waits. */
 const REMEMBERED_MAX = 200
 
-/** The texts that clients sent, from logged statements, durations and errors. Several entries may tell of one. */
+/**
+ * Reconstructs the statements that clients sent. One statement may have several entries: its text,
+ * its duration and its error.
+ */
 export class LogReader implements RecordReader {
   readonly endOf: RecordEnd
   hasOneSession = true
@@ -46,7 +49,7 @@ export class LogReader implements RecordReader {
   private readonly open = new Map<string, LoggedRecord[]>()
   /** The time of the last entry, in milliseconds since 1970; 0 in a log without times. */
   private lastMs = 0
-  /** The same before the last part. */
+  /** The value of `lastMs` before the latest chunk was read. */
   private settledMs = 0
   private entries: readonly LogEntry[] = []
   private longestBytes: number | undefined
@@ -82,7 +85,10 @@ export class LogReader implements RecordReader {
     else if (severity === 'error' && entry.query !== '') this.failed(entry)
   }
 
-  /** Gives and forgets the texts that were sent before the last part, or all texts, sorted by time. */
+  /**
+   * Removes and returns, in time order, the statements that started before the latest chunk, or all
+   * of them at the end.
+   */
   take(isLast: boolean): readonly TraceRecord[] {
     const untilMs = isLast ? Number.POSITIVE_INFINITY : this.settledMs
     const before = [...this.open.values()].flat().map((record) => ({ ...record, of: undefined }))
@@ -110,7 +116,10 @@ export class LogReader implements RecordReader {
     }
   }
 
-  /** Remembers the texts of open transactions: a text that is taken later may have waited for one of them. */
+  /**
+   * Tracks the statements of open transactions, because a statement in a later chunk may have
+   * waited for one.
+   */
   private follow(record: LoggedRecord): void {
     const kind = statementKind(record.sql.slice(0, HEAD_LENGTH))
     const texts = this.open.get(record.connection)
@@ -135,7 +144,7 @@ export class LogReader implements RecordReader {
     else this.push(entry, sql, { durationMs, delivery: DELIVERED_BY[what] })
   }
 
-  /** A duration without a text belongs to the previous text of the session, which has already been read. */
+  /** Records the end time of the session's previous statement, to which a duration without SQL refers. */
   private ended(entry: LogEntry, failed?: ErrorClass): boolean {
     const sent = this.last.get(entry.session)
     if (!sent) return false
@@ -177,7 +186,7 @@ export class LogReader implements RecordReader {
     this.texts.push(sent)
   }
 
-  /** The text with its parameters as literals; undefined if the log does not have all of their values. */
+  /** Inlines the parameters as literals. Returns undefined if a value is missing or truncated. */
   private withValues({ detail, context }: LogEntry, logged: string): string | undefined {
     if (!logged.includes('$')) return logged
     // The `$1` in a PREPARE is only given a value by EXECUTE.
@@ -191,7 +200,7 @@ export class LogReader implements RecordReader {
     return inlined(logged, known)
   }
 
-  /** Looked up only for a value that may have been cut off, because it takes another pass over the log. */
+  /** Computed only for a value that may be truncated, because it takes another pass over the chunk. */
   private longest(value: string | null): number {
     if (!value?.endsWith('...')) return 0
     this.longestBytes ??= longestWhole(this.entries.map(({ detail }) => readParameters(detail)))

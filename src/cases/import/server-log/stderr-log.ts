@@ -11,7 +11,7 @@ import {
 import { lineReader, type PrefixedLine, usualPrefix } from './line-prefix.js'
 import { type Label, labelOf, readMessage, sqlstateOfMessage } from './message.js'
 
-/** Each line of an entry begins with `log_line_prefix`; a text of several lines goes on behind a tab. */
+/** Reads a stderr log, in which lines start with `log_line_prefix` and continuation lines with a tab. */
 export function readStderrLog(
   text: string,
   fileName: string,
@@ -33,7 +33,7 @@ export function readStderrLog(
   reader.close()
   if (used === undefined || !reader.hasBegun) throw notRecognized(fileName, prefix)
   const tail = lines.at(-1)
-  // A copy of a log that is still written to may end inside of a prefix.
+  // A copy of a log that is still being written may end in the middle of a prefix.
   const isTorn = tail !== '' && foreign.at(-1)?.text === tail && /^\W{0,2}\d/.test(tail ?? '')
   const others = isTorn ? foreign.slice(0, -1) : foreign
   return { entries: reader.entries(), isTorn, foreign: others, hasOneSession: reader.hasOneSession }
@@ -50,7 +50,7 @@ function notRecognized(fileName: string, prefix: string | undefined): UsageError
     : new UsageError(`${fileName}: no line of this log begins with "${prefix}".`, next)
 }
 
-/** What continues an entry begins with a tab, which is eight spaces in a text that was copied from a terminal. */
+/** A continuation line starts with a tab, or with up to eight spaces if it was copied from a terminal. */
 const CONTINUED = /^(?:\t| {1,8})/
 
 /** `log_error_verbosity = verbose` puts the SQLSTATE before each message. */
@@ -58,7 +58,7 @@ const VERBOSE_CODE = /^(?:\d[\dA-Z]|P0|XX)[\dA-Z]{3}: /
 
 type Draft = { -readonly [K in keyof LogEntry]: LogEntry[K] }
 
-/** Joins the lines of each entry. Entries of several sessions may be mixed. */
+/** Joins the lines of each entry. Lines of different sessions may be interleaved. */
 class EntryReader {
   readonly foreign: ForeignLine[] = []
   hasBegun = false
@@ -75,7 +75,7 @@ class EntryReader {
     private readonly isGuessed: boolean,
   ) {}
 
-  /** Reads a line with a label. False for a line that PostgreSQL did not write. */
+  /** Reads a labeled line. Returns false for a line that PostgreSQL did not write. */
   begin(read: PrefixedLine | undefined, line: number): boolean {
     const meaning = read && labelOf(read.label)
     this.close()
@@ -85,7 +85,7 @@ class EntryReader {
     this.hasOneSession &&= read.session === ''
     const { session, database } = this.place.sessions.of(read)
     if (meaning === 'log' || meaning === 'notice' || meaning === 'error') {
-      // What a guessed prefix takes for the database may include the name of the application.
+      // With a guessed prefix, the database field may also have captured the application name.
       const named = this.isGuessed ? nameIn(read.database) : read.database
       const draft: Draft = {
         ...{ line, session, database: named || database || undefined },

@@ -6,11 +6,14 @@ export interface TimedText {
   readonly connection: string
   readonly sql: string
   readonly startMs: number
-  /** When it was answered; undefined if the log does not tell. */
+  /** When the statement finished. Undefined if the log does not say. */
   readonly endMs?: number
 }
 
-/** Moves each text that waited for a lock behind the statement that released it, marked with `waits`. */
+/**
+ * Moves each statement that waited for a lock after the statement that released it, and marks it
+ * with `waits`.
+ */
 export function markWaits<T extends TimedText>(
   texts: readonly T[],
 ): readonly (T & { readonly waits?: true })[] {
@@ -27,7 +30,7 @@ export function markWaits<T extends TimedText>(
   ])
 }
 
-/** What a text does, and to which table, is at its beginning; the rest may be megabytes of values. */
+/** A statement's kind and table are within this many characters. The rest may be megabytes of values. */
 export const HEAD_LENGTH = 2000
 
 interface OpenTransaction {
@@ -59,7 +62,7 @@ function releases(texts: readonly TimedText[]): ReadonlyMap<number, number> {
   return found
 }
 
-/** By index: the next text of the same session, and the next one that ends a transaction of it. */
+/** For each index, finds the session's next statement and the next one that ends its transaction. */
 function lookAhead(texts: readonly TimedText[], kinds: readonly string[]) {
   const next: (number | undefined)[] = []
   const ends: (number | undefined)[] = []
@@ -84,7 +87,7 @@ interface MaybeWaiting {
 function waitedFor(texts: readonly TimedText[], { index, kind, next }: MaybeWaiting, end: number) {
   const answeredMs = texts[index]?.endMs
   if (answeredMs !== undefined) return answeredMs >= (texts[end]?.startMs ?? 0)
-  // Two sessions insert into one table all the time, and wait only where both insert the same key.
+  // Concurrent inserts are common, and block only if both insert the same key.
   if (kind === 'INSERT') return false
   return (next[index] ?? end + 1) > end
 }
@@ -98,7 +101,7 @@ export function endsTransaction(sql: string, kind: string): boolean {
 const BEFORE_NAME = /^(?:INTO|FROM|ONLY|TABLE|IF|EXISTS)$/i
 const WRITING = /^(?:UPDATE|DELETE|INSERT|MERGE|TRUNCATE|LOCK|ALTER TABLE|DROP TABLE)$/
 
-/** The table of which a statement locks rows or the whole, without its schema. */
+/** Returns the unqualified name of the table on which a statement takes row or table locks. */
 export function writtenTable(sql: string, kind: string): string | undefined {
   const isLockingRead = kind === 'SELECT' && /\bFOR\s+(?:NO\s+KEY\s+)?UPDATE\b/i.test(sql)
   if (!isLockingRead && !WRITING.test(kind)) return undefined

@@ -14,7 +14,10 @@ const COMPARE = wordTable<(current: string | undefined, value: string) => boolea
   '>=': (current, value) => Number(current) >= Number(value),
 })
 
-/** `threadid>=1&&threadid<=10`: all must hold, or for `skipif` one. Undefined for an engine, null for no comparison. */
+/**
+ * Evaluates `threadid>=1&&threadid<=10`. All parts must hold, or any for `skipif`. Returns
+ * undefined for an engine name and null if malformed.
+ */
 export function compares(
   text: string,
   variables: LoopVariables,
@@ -62,7 +65,7 @@ const COLLECTIONS = wordTable<readonly string[]>({
   ],
 })
 
-/** The values of a `foreach`: the name of a list is replaced by its words, and `!word` removes a word. */
+/** Expands the values of a `foreach`: a list name becomes its members, and `!word` removes a word. */
 export function foreachWords(words: readonly string[]): readonly string[] {
   const all: string[] = []
   for (const word of words) {

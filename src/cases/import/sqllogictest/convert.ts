@@ -17,7 +17,10 @@ const SCOPES = new Set(['GLOBAL', 'SESSION', 'LOCAL'])
 /** Settings that belong to a connection and end with it. */
 const OF_SESSIONS = new Set(['VARIABLE', 'SCHEMA', 'SEARCH_PATH', 'TRANSACTION'])
 
-/** DuckDB keeps most settings for the whole process, so they would affect the next case. */
+/**
+ * Builds statements that undo the file's settings. DuckDB keeps most settings process-wide, so they
+ * would leak into the next case.
+ */
 function puttingBack(statements: readonly string[]): readonly string[] {
   const texts = statements.flatMap((sql) => {
     if (!/^\s*(?:set|pragma|call)\b|;/i.test(sql)) return []
@@ -48,7 +51,10 @@ const CATALOG =
 const SHOWS =
   /^\s*(?:(?:show|describe)\s+(?:all\s+tables|databases|schemas)|pragma\s+(?:database_list|database_size|show_databases|show_tables_expanded|platform|user_agent|version))\b/i
 
-/** How to compare a statement that queries the whole endpoint, where others have objects, too. Undefined for any other. */
+/**
+ * Relaxes the comparison for a statement that reads server-wide state, which includes other users'
+ * objects. Undefined for other statements.
+ */
 function aboutEndpoint(sql: string): Comparison | undefined {
   if (/\b(?:ducklake_)?settings\s*\(/i.test(sql))
     return { rows: 'count', because: 'the lakes have different kinds of catalog' }
@@ -154,14 +160,14 @@ function planOf(unrolled: readonly UnrolledStep[], isSqlite: boolean) {
   return { plan, lines, sources: steps.map((_, index) => sources.get(index)) }
 }
 
-/** A session of the file may be in a failed transaction. */
+/** Settings are reset in a new session, because the file's sessions may be in a failed transaction. */
 const LAST_SESSION = 'settings_back'
 
-/** SQLite's `/` divides integers without a remainder. */
+/** In SQLite, `/` on integers is integer division. */
 const INTEGER_DIVISION = 'SET integer_division = true'
 
 function withoutSemicolon(sql: string): string {
-  // A fast check that is enough for most texts; a suite has hundreds of thousands.
+  // Fast path that covers most statements; a suite has hundreds of thousands.
   if (!/--|\/\*|["'$]|;(?!\s*$)/.test(sql)) return sql.replace(/;\s*$/, '').trim()
   const slices = splitStatements(sql)
   return slices.length === 1 ? (slices[0]?.text ?? sql) : sql
@@ -183,10 +189,13 @@ const SKIPPED: readonly (readonly [RegExp, string])[] = [
 /** Statements that write to a file that they name. ATTACH does unless it says READ_ONLY. */
 const WRITES = /^\s*(?:attach\b(?!.*\bread_only\b)|export\b|copy\b.*\bto\s+')/is
 
-/** The files that EXPORT writes name the schema `main`, which a case does not have for itself. */
+/** Exported files name the schema `main`, which a case does not own. */
 const IMPORTS = /^\s*IMPORT\s+DATABASE\b/i
 
-/** Leaves out what cannot be sent. The file ends at a statement without which the later ones mean something else. */
+/**
+ * Skips statements that cannot be sent. If later statements depend on one, skips the rest of the
+ * file too.
+ */
 function suitedSteps(
   steps: readonly UnrolledStep[],
   adapt: (sql: string) => Suited,

@@ -7,7 +7,7 @@ interface NamedFile {
   readonly text: string
 }
 
-/** The files that `include` names, or why there are none. The last part of a path may have a `*`. */
+/** Reads the files that an `include` names, or returns why it cannot. The file name may contain `*`. */
 export function filesNamed(
   name: string,
   places: IncludePlaces,
@@ -33,7 +33,7 @@ function matching(name: string, { folders }: IncludePlaces): readonly string[] {
       const names = readdirSync(resolve(folder, dirname(name))).filter((one) => pattern.test(one))
       if (names.length > 0) return names.toSorted().map((one) => join(dirname(name), one))
     } catch {
-      // Another folder may have it.
+      // Try the next folder.
     }
   }
   return []

@@ -6,7 +6,7 @@ import { stringValue } from '../../../sql/string-value.js'
 import { type TextEdit, withEdits } from '../../../sql/text-edits.js'
 import { ownDatabase } from '../../../targets/containment/case-names.js'
 
-/** `skip`: only this statement is left out. `leave`: the rest of the file, too. */
+/** `skip` skips only this statement. `leave` also skips the rest of the file. */
 export type Suited =
   | { readonly kind: 'send'; readonly sql: string }
   | { readonly kind: 'skip' | 'leave'; readonly because: string }
@@ -24,7 +24,7 @@ const OWN_FILE = /^'\$\{dir:test\}(?!.*\.\.)/
 export class LakeStatements {
   private first: { readonly catalog: string; dataPath: string | undefined } | undefined
   private readonly others = new Set<string>()
-  /** By the file's name for a metadata database: the qualifier of its tables. */
+  /** Maps the file's name for each metadata database to the real qualifier of its tables. */
   private readonly metadata = new Map<string, string>()
 
   /** Whether a lake has its catalog on the target. */
@@ -110,7 +110,10 @@ export class LakeStatements {
   }
 }
 
-/** The client is a process of goldeneye, so the guard lets it call any function. These reach beyond the case. */
+/**
+ * Detects calls that reach outside the case. The guard allows any function here, because goldeneye
+ * owns the client process.
+ */
 function findHazard(tokens: readonly Token[]): string | undefined {
   for (const [at, { text }] of tokens.entries()) {
     if (tokens[at + 1]?.text !== '(') continue

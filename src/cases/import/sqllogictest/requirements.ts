@@ -1,7 +1,7 @@
 import { wordTable } from '../../../model/word-table.js'
 
 export interface Requirement {
-  /** Only the targets can say whether they have it. */
+  /** A required extension. Whether it is available is checked later, on the targets. */
   readonly extension?: string
   readonly missing?: string
 }
@@ -25,7 +25,10 @@ const MISSING = wordTable<string>({
 const VECTOR_SIZE = 2048
 const BLOCK_SIZE = 262_144
 
-/** Decides `require <words>` for a released DuckDB. Every unknown word is the name of an extension. */
+/**
+ * Evaluates `require <words>` for a release build of DuckDB. An unknown word is taken as an
+ * extension name.
+ */
 export function requirement([word = '', value]: readonly string[]): Requirement {
   const name = word.toLowerCase()
   const missing = MISSING[name]

@@ -15,7 +15,7 @@ export class RustSettings {
   private connection: string | undefined
   private substitutes = false
 
-  /** Obeys a directive of its own line; false for any other word. */
+  /** Applies a `subtest`, `connection` or `control` directive. Returns false for any other word. */
   take(word: string, [name = '', value = '']: readonly string[]): boolean {
     if (word === 'subtest') return true
     if (word === 'connection') this.connection = name === 'default' ? undefined : name
@@ -24,7 +24,7 @@ export class RustSettings {
     return true
   }
 
-  /** The connection of the next record. It is named for one record only. */
+  /** Returns the connection for the next record. A `connection` directive applies to one record only. */
   next(): string | undefined {
     const { connection } = this
     this.connection = undefined

@@ -57,7 +57,7 @@ export function replaceVariables(text: string, variables: LoopVariables): string
   return replaced
 }
 
-/** `foreach a,b 1,2` sets two variables at once. */
+/** Splits a tuple: `foreach a,b 1,2` sets two variables per iteration. */
 export function splitVariables(
   name: string,
   value: string,

@@ -23,7 +23,10 @@ function dialectOf(text: string, fileName: string): SqlLogicDialect {
   return isSqlite ? 'sqlite' : 'duckdb'
 }
 
-/** The most turns of a concurrent loop that run at the same time, each in its own session. The others run after them. */
+/**
+ * How many iterations of a concurrent loop run together, each in its own session. The rest follow
+ * in batches.
+ */
 const CONCURRENT_MAX = 16
 
 interface Head {
@@ -40,7 +43,10 @@ interface Shared {
   readonly around: string[]
 }
 
-/** Follows a sqllogictest file line by line, as the runner does. Throws UsageError with the file and line. */
+/**
+ * Interprets a sqllogictest file line by line, like DuckDB's runner. Throws UsageError with the
+ * file and line.
+ */
 export class TestFile {
   readonly dialect: SqlLogicDialect
   private readonly lines: readonly string[]
@@ -62,7 +68,7 @@ export class TestFile {
     this.dialect = dialectOf(text, fileName)
   }
 
-  /** Follows the whole file. What needs something that is not supported is left out, with everything after it. */
+  /** Interprets the whole file. An unsupported record is skipped, along with everything after it. */
   follow(): void {
     const { run } = this.shared
     while (this.at < this.lines.length) {
@@ -82,7 +88,10 @@ export class TestFile {
     return this.lines[at] ?? ''
   }
 
-  /** Follows the next record, or passes over what is between two. False if it ends the turn of its loop. */
+  /**
+   * Interprets the next record, or skips a blank line or comment. Returns false if it ends the loop
+   * iteration.
+   */
   private next(turn: Turn): boolean {
     if (isBetween(this.lineAt())) {
       this.at += 1
@@ -95,7 +104,10 @@ export class TestFile {
     return this.obey(head, turn)
   }
 
-  /** The next record; undefined for one that is for others, or between `mode skip` and `mode unskip`. */
+  /**
+   * Reads the next record's first line. Returns undefined if `skipif`, `onlyif` or `mode skip`
+   * excludes the record.
+   */
   private head({ variables }: Turn): Head | undefined {
     for (;;) {
       const line = this.at + 1
@@ -181,7 +193,7 @@ export class TestFile {
     return true
   }
 
-  /** The result in the file says nothing here, because the reference says what is right. */
+  /** Adds a statement or query. The file's expected rows are ignored, because the reference supplies them. */
   private statement({ line, word, words }: Head, turn: Turn): void {
     const [first = '', second] = words
     const isRust = this.dialect === 'rust'
@@ -205,7 +217,7 @@ export class TestFile {
     this.shared.run.statement({ line: this.mainLine ?? line, sql, connection, ...expected }, turn)
   }
 
-  /** The lines of a statement: up to `----`, an empty line or a comment. */
+  /** Reads a record's SQL, up to `----`, an empty line or a comment. */
   private text(line: number): string {
     const from = this.at
     while (this.at < this.lines.length && !endsText(this.lineAt()) && !this.isAtResult())
@@ -242,7 +254,7 @@ export class TestFile {
     return this.lines.slice(from, this.at)
   }
 
-  /** The records of another file, as if they stood on the line that names it. */
+  /** Interprets an included file. Its records are reported at the line of the `include`. */
   private include({ line, words: [name = ''] }: Head, turn: Turn): void {
     const { places, files, around } = this.shared
     const found = filesNamed(name, places, files)
@@ -316,7 +328,7 @@ export class TestFile {
     }
   }
 
-  /** The line of the `endloop` of the loop whose first line is this one. */
+  /** Finds the `endloop` line of the loop that starts at `begin`. */
   private endOfLoop(begin = this.at): number {
     let depth = 0
     for (let at = begin; at < this.lines.length; at += 1) {
@@ -365,7 +377,7 @@ const RECORD_HEAD =
   /^(?:statement (?:ok|error|count|maybe)\b|query(?: error\b|(?: [A-Z?]+(?: .*)?)?$)|(?:halt|endloop|restart|reconnect)$|(?:onlyif|skipif|include|connection|sleep|subtest|mode|require|load|system) \S+$|(?:control|(?:concurrent)?(?:loop|foreach)) \S+ \S)/
 
 const EXPECTED: ReadonlySet<string> = new Set(['ok', 'error', 'maybe', 'debug', 'debug_skip'])
-/** Any other word in this place is the name of a connection. */
+/** Any other word in this position is a connection name. */
 const SORT_MODES: ReadonlySet<string> = new Set([
   ...['none', 'nosort', 'sort', 'rowsort', 'valuesort'],
 ])

@@ -19,7 +19,10 @@ export type UnrolledStep =
 
 export interface Turn {
   readonly variables: LoopVariables
-  /** The session of records that name no connection: one for each turn of a concurrent loop, else the main session. */
+  /**
+   * The session for records that name no connection: the main one, or one per iteration of a
+   * concurrent loop.
+   */
   readonly session: string
   readonly isConcurrent: boolean
 }
@@ -27,7 +30,7 @@ export interface Turn {
 const MAIN_SESSION = 'a'
 export const OUTSIDE: Turn = { variables: new Map(), session: MAIN_SESSION, isConcurrent: false }
 
-/** Thrown where the rest of a file cannot be executed. It is caught and counted; other files are not affected. */
+/** Thrown to skip the rest of a file, or all of it with `isWhole`. The skipped statements are counted. */
 export class Left extends Error {
   constructor(
     readonly reason: string,
@@ -39,17 +42,17 @@ export class Left extends Error {
 
 type Control = (words: readonly string[], line: number, turn: Turn) => void
 
-/** What a file has done so far, as DuckDB's runner would do it, and what it needs. */
+/** The state of a file's interpretation: its steps so far, its sessions and its requirements. */
 export class TestRun {
   steps: UnrolledStep[] = []
   readonly extensions = new Set<string>()
   private readonly used = new Set<string>()
   private readonly closed = new Set<string>()
-  /** The variables that the file has asked for or set. Others of the environment never come into a statement. */
+  /** The variables that the file has required or set. Other environment variables never reach a statement. */
   private readonly environment = new Map<string, string>()
   /** Whether `load` has opened a database file, whose contents survive a restart. */
   private isStored = false
-  /** The records and empty turns so far, and the length of their texts. */
+  /** The number of records and loop iterations so far, and the total length of their SQL. */
   private recordCount = 0
   private length = 0
 
@@ -63,7 +66,7 @@ export class TestRun {
     if (this.recordCount > STATEMENTS_MAX) throw new Left(TOO_MANY)
   }
 
-  /** `connection`: as the file names it. */
+  /** Adds a statement. `connection` is the name used in the file. */
   statement({ sql, connection, ...more }: SentStatement, turn: Turn): void {
     const session =
       connection === undefined
@@ -90,7 +93,10 @@ export class TestRun {
     return replaceVariables(replaceKeywords(text, surroundings), variables)
   }
 
-  /** What the directives do that are neither statements nor loops. The others only matter to the runner itself. */
+  /**
+   * Handlers for directives other than statements and loops. Those that only affect DuckDB's runner
+   * do nothing.
+   */
   readonly controls = wordTable<Control>({
     require: (words) => {
       const { extension, missing } = requirement(words)
@@ -158,7 +164,7 @@ interface SentStatement
   readonly connection?: string
 }
 
-/** Names of variables whose values must not come into cases and reports. */
+/** Names of variables whose values must not appear in cases or reports. */
 const SECRET = /secret|passw|token|credential|private|(?:access|api)_?key/i
 const TOO_MANY = `its loops have more than ${limitText(STATEMENTS_MAX)} statements and turns`
 const TOO_LONG = `its loops give more than ${limitText(TEXT_LENGTH_MAX)} characters`

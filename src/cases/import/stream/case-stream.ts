@@ -14,10 +14,10 @@ import { SkipCount, type SkippedInput } from '../skips.js'
 import { countRecords, openRecords, type StreamOptions } from './records.js'
 import type { ScriptSteps } from './script-steps.js'
 
-/** Files from this size on are read and replayed piece by piece. */
+/** Files of at least this size are read and replayed in chunks. */
 export const STREAMED_FROM_BYTES = 16 * 1024 * 1024
 
-/** Whether a file is large and can be read piece by piece. Case files, sqllogictest files and zip archives cannot. */
+/** Whether a file is large and can be streamed. Case files, sqllogictest files and zip archives cannot. */
 export async function isLargeFile(
   path: string,
   options: StreamOptions & { readonly fromBytes?: number } = {},
@@ -35,13 +35,16 @@ export interface StepsPart {
   readonly lines: readonly number[]
   readonly sources: readonly (SourceStatement | undefined)[]
   readonly sessions: readonly SessionSpec[]
-  /** How much of the file was read, from 0 to 1. */
+  /** The fraction of the file that has been read, from 0 to 1. */
   readonly share: number
 }
 
 export interface StreamWatch {
   readonly tell: (share: number) => void
-  /** Called with the steps of a script; it may throw UsageError. Logs and traces have none yet. */
+  /**
+   * Called in the first pass with a script's steps, and may throw UsageError. Not called for logs
+   * and traces.
+   */
   readonly see: (part: StepsPart) => void
 }
 
@@ -49,13 +52,16 @@ export interface CaseStream {
   readonly statements: number
   /** The number of input statements, including skipped ones. */
   readonly found: number
-  /** Sentences without a full stop about what the file does not tell, for the report. */
+  /** Caveats about the input for the report, as sentences without a final period. */
   remarks(): readonly string[]
   parts(): AsyncGenerator<StepsPart>
   skipped(): readonly SkippedInput[]
 }
 
-/** Reads the file twice, so that a broken one is refused, and each last use is known, before anything is sent. */
+/**
+ * Opens a large file for two passes. The first validates it and finds each connection's last use,
+ * before anything is sent.
+ */
 export async function openCaseStream(
   path: string,
   options: StreamOptions = {},
@@ -109,7 +115,7 @@ export async function openCaseStream(
   }
 }
 
-/** Opens a large script or dump. Throws UsageError with the line, before any part is given. */
+/** Opens a large script or dump. Throws UsageError with the line before it yields any chunk. */
 async function openScriptStream(path: string, options: StreamOptions, { tell, see }: StreamWatch) {
   const head = await readHead(path, options)
   const { size } = statSync(path)
@@ -145,7 +151,7 @@ async function openScriptStream(path: string, options: StreamOptions, { tell, se
     return statements
   }
   const statements = await count().catch((error) => {
-    // What the file says of its encoding holds only where it is not UTF-8, as in a small file.
+    // As for a small file, the declared encoding is used only if the file is not valid UTF-8.
     const declared = encoding === undefined ? declaredEncoding(head) : undefined
     if (declared === undefined || !(error instanceof UsageError)) throw error
     encoding = declared

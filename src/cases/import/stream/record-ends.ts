@@ -3,22 +3,25 @@ import { type LineReader, lineReader } from '../server-log/line-prefix.js'
 import { labelOf } from '../server-log/message.js'
 import type { TraceRecord } from '../trace/trace-records.js'
 
-/** Finds where the last whole record of a text ends; 0 where there is none. The text ends with a line feed. */
+/**
+ * Returns the offset after the last complete record, or 0 if there is none. The text must end with
+ * a line feed.
+ */
 export type RecordEnd = (text: string) => number
 
 export interface RecordReader {
   readonly endOf: RecordEnd
-  /** Whether the log did not tell one session from another so far. */
+  /** Whether the log has not identified any session so far. */
   readonly hasOneSession: boolean
   /** Throws UsageError with the line. */
   read(text: string): void
-  /** Gives and forgets the statements of which nothing in the last part has told more, or all statements. */
+  /** Removes and returns the statements that the latest chunk did not add to, or all of them at the end. */
   take(isLast: boolean): readonly TraceRecord[]
 }
 
 export const endOfLines: RecordEnd = (text) => text.length
 
-/** A record of a csvlog ends at a line feed outside of quotes. */
+/** A csvlog record ends at a line feed outside quotes. */
 export const endOfCsv: RecordEnd = (text) => {
   let isQuoted = countOf('"', text) % 2 === 1
   let end = text.length
@@ -33,7 +36,7 @@ export const endOfCsv: RecordEnd = (text) => {
   return 0
 }
 
-/** An entry of a log on stderr ends where the next one begins, so the last one is never known to be whole. */
+/** A stderr log entry ends where the next one begins, so the last entry always counts as incomplete. */
 export function endOfEntries(prefix: string): RecordEnd {
   const read = lineReader(prefix)
   return (text) => {

@@ -13,33 +13,33 @@ const ONE_SESSION =
   'the log does not tell one session from another, so all statements run in one: a prefix with %p or %c does'
 
 export interface StreamOptions {
-  /** PostgreSQL's setting `log_line_prefix`, for a `.log` file; by default the usual ones are tried. */
+  /** PostgreSQL's `log_line_prefix`, for a stderr log. By default, common prefixes are tried. */
   readonly logLinePrefix?: string
-  /** The encoding of a file that is neither UTF-8 nor UTF-16 and does not name its own. */
+  /** The encoding of a file that is neither UTF-8 nor UTF-16 and does not declare one. */
   readonly encoding?: string
-  /** Of a log or trace with several databases: the one whose statements are read (see DatabaseChoice). */
+  /** Which database to read from a log or trace that has several (see DatabaseChoice). */
   readonly fromDatabase?: string
-  /** The environment variables for which sqllogictest files may ask, and in which secrets are. */
+  /** Environment variables, for secrets and for `require-env` in sqllogictest files. */
   readonly environment?: Environment
-  /** Characters of a large file that are read at once, for tests. */
+  /** Overrides the chunk size for large files, in characters. For tests. */
   readonly pieceLength?: number
 }
 
-/** Opens a log or trace, to be read whole or in pieces that end with a line. */
+/** Opens a log or trace, to be read whole or in chunks of complete lines. */
 export async function openRecords(format: LogFormatReader, source: RecordSource) {
   const isWrapped = isContainerLog(source.head)
   const unwrap = (text: string, onForeign?: (line: number) => void) =>
     isWrapped ? unwrapContainerLog(text, onForeign) : text
   const reader = await format.open({ ...source, head: unwrap(source.head) })
   let [wrapped, rest, lines] = ['', '', 0]
-  // A name that is a slice of a piece would keep the whole piece in memory.
+  // Copy connection names: a substring would keep its whole chunk in memory.
   const names = new Map<string, string>()
   const copyName = (record: TraceRecord): TraceRecord => {
     const connection = names.get(record.connection) ?? ownCopy(record.connection)
     names.set(connection, connection)
     return { ...record, connection }
   }
-  /** Returns a statement only after the next piece, because a later line may report its error. */
+  /** Holds each statement back for one chunk, because a later line may report its error. */
   const read = (piece: string, isLast: boolean): readonly TraceRecord[] => {
     wrapped += piece
     const ready = isWrapped && !isLast ? endOfWholeLines(wrapped) : wrapped.length

@@ -8,14 +8,14 @@ import { type ScriptFile, ScriptReader } from '../psql/script.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
 
 interface ScriptOptions {
-  /** The beginning of the script, which tells whether it is a dump. */
+  /** The start of the script, used to detect its dialect and format. */
   readonly head: string
   readonly fromDatabase?: string | undefined
-  /** Of the script that was read before, to know how many statements each database has. */
+  /** The statement counts per database, from an earlier pass over the same script. */
   readonly choice?: DatabaseChoice | undefined
 }
 
-/** Turns a script into steps, as a whole or piece by piece. */
+/** Converts a script to steps, whole or in chunks. */
 export class ScriptSteps {
   /** The number of input statements so far, including skipped ones. */
   found = 0
@@ -43,7 +43,7 @@ export class ScriptSteps {
     this.script = new ScriptReader({ ...file, caseName: this.path }, this.plan, this.skips)
   }
 
-  /** Reads the next whole lines. Throws UsageError with the line. */
+  /** Reads the next chunk of complete lines. Throws UsageError with the line. */
   read(text: string, isLast: boolean) {
     const { plan } = this
     const skippedBefore = this.skips.total
@@ -94,7 +94,7 @@ export class ScriptSteps {
     return [...this.script.remarks(), ...this.choice.remarks(), ...this.translator.remarks()]
   }
 
-  /** What becomes of one step, in words that both sides understand. */
+  /** Translates one step into zero or more steps that both sides can run. */
   private translated(step: Step, place: SourcePlace): readonly Step[] {
     if (step.kind === 'close') this.translator.forget(step.session)
     if (step.kind !== 'statement' || step.statement.postgres !== undefined) return [step]

@@ -8,19 +8,22 @@ type Fields = Readonly<Record<string, unknown>>
 
 interface Numbered {
   record: TraceRecord
-  /** The line at which it was answered, or its own. */
+  /** The line that records its response, or else its own line. */
   position: number
   lastLine: number
-  /** By which later lines refer to it. */
+  /** The key by which later lines refer to it. */
   readonly key: string | undefined
   readonly copied: CopyData[]
 }
 
-/** The records of a trace in the order of their answers, in which no statement waits for a lock (see LaterLine). */
+/**
+ * Orders a trace's records by response time, so that no statement waits for a lock on replay (see
+ * FollowUpLine).
+ */
 export class RecordsInOrder {
   private all: Numbered[] = []
   private readonly byNumber = new Map<string, Numbered>()
-  /** Whether later lines may refer to a record that is gone. */
+  /** Whether `take` has removed records that later lines may still refer to. */
   private hasTaken = false
 
   push(record: TraceRecord, { n }: Fields): void {
@@ -31,7 +34,7 @@ export class RecordsInOrder {
     if (key !== undefined) this.byNumber.set(key, numbered)
   }
 
-  /** Whether the line belongs to an earlier record, which then has what the line says. */
+  /** If the line refers to an earlier record, merges it into that record and returns true. */
   takeLater(fields: Fields, line: number, failed: ErrorClass | undefined): boolean {
     if (typeof fields.of !== 'number') return false
     const numbered = this.byNumber.get(`${fields.session} ${fields.of}`)
@@ -50,7 +53,10 @@ export class RecordsInOrder {
     return true
   }
 
-  /** Gives and forgets the records up to the first of which a line behind `untilLine` has said something. */
+  /**
+   * Removes and returns the records in order, stopping at the first one that a line after
+   * `untilLine` refers to.
+   */
   take(untilLine = Number.POSITIVE_INFINITY): readonly TraceRecord[] {
     const reached = new Map<string, number>()
     const placed = this.all.map((numbered) => {
@@ -83,7 +89,7 @@ function withLater(
     return { ...record, sent: { ...record.sent, wire: { ...wire, abandon: true } } }
   if (typeof cancelAfterMs === 'number')
     return { ...record, sent: { ...record.sent, wire: { ...wire, cancelAfterMs } } }
-  // The server or the connection failed, and not the statement.
+  // These SQLSTATEs mean that the server or the connection failed, not the statement.
   if (typeof sqlstate !== 'string' || /^(?:08|53|57|58|XX)/.test(sqlstate)) return record
   return { ...record, failed }
 }
@@ -98,7 +104,7 @@ function withCopied(record: TraceRecord, copied: readonly CopyData[]): TraceReco
   const texts = copied.flatMap((piece) => ('text' in piece ? [piece.text] : []))
   const copyData: CopyData =
     texts.length === copied.length
-      ? // psql also sends the line that ends the data in a script. Nothing is behind it.
+      ? // psql also sends the `\.` line that ends inline data. Remove it.
         { text: texts.join('').replace(/(^|\n)\\\.\r?\n?$/, '$1') }
       : {
           hex: copied
@@ -108,7 +114,7 @@ function withCopied(record: TraceRecord, copied: readonly CopyData[]): TraceReco
   return { ...record, sent: { ...record.sent, copyData: withQuotedEnds(record.sql, copyData) } }
 }
 
-/** Whether the text is a single `COPY ... FROM STDIN`. In a longer text the data could belong to any of its statements. */
+/** Whether the text is a single `COPY ... FROM STDIN`. In a batch, the data could belong to any statement. */
 function isCopyFromStdin(sql: string): boolean {
   const words = significantTokens(sql).map(({ text }) => text.toUpperCase())
   const end = words.indexOf(';')

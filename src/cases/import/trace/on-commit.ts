@@ -2,19 +2,19 @@ import { type Statement, statement } from '../../../model/statement.js'
 import { identifierName } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 
-/** A temporary table that loses its rows, or goes itself, whenever a transaction is committed. */
+/** A temporary table with ON COMMIT DELETE ROWS or ON COMMIT DROP. */
 interface OnCommit {
   readonly table: string
   readonly action: 'drop' | 'delete'
-  /** Whether the open transaction has made it, so that it goes with a rollback. */
+  /** Whether the open transaction created it, so that a rollback removes it. */
   isNew: boolean
-  /** Whether a statement has named it since the last transaction. */
+  /** Whether a statement has mentioned it since the last transaction ended. */
   isNamed: boolean
 }
 
 const HEAD = /^\s*create\s+(?:(?:local|global)\s+)?temp(?:orary)?\s+table\b/i
 
-/** DuckDB has no ON COMMIT for temporary tables, so a statement behind the transaction does what the clause says. */
+/** Emulates ON COMMIT for temporary tables, which DuckDB lacks, with a statement after each transaction. */
 export class OnCommitActions {
   private readonly byConnection = new Map<string, OnCommit[]>()
 
@@ -36,7 +36,7 @@ export class OnCommitActions {
     return `${sql.slice(0, first.start).trimEnd()}${sql.slice(last.start + last.text.length)}`
   }
 
-  /** What has to be sent now that the connection is outside of a transaction. */
+  /** Returns the statements to send now that the connection's transaction has ended. */
   settle(connection: string, isCommitted: boolean): readonly Statement[] {
     const all = this.byConnection.get(connection)
     if (!all) return []

@@ -49,7 +49,7 @@ function isParameter(value: unknown): value is TracedParameter {
   )
 }
 
-/** What the protocol allows. A case file writes it with at most nine digits. */
+/** A case file allows nine digits for the fetch size, which is within the protocol's limit. */
 const FETCH_ROWS_MAX = 999_999_999
 
 function isPage(value: unknown): value is number {
@@ -64,7 +64,7 @@ function wireOf(fields: Fields, params: readonly Parameter[], place: string): Wi
       `${place}: "fetch_rows" is no whole number from 0 to ${limitText(FETCH_ROWS_MAX)}.`,
       'It is the number of rows that each Execute asks for, as in "fetch_rows":100.',
     )
-  // The text of a list is written differently in the protocol, so only its binary format means the same on both sides.
+  // The two sides write lists differently in text format, so list parameters are sent in binary.
   const isBinary = fields.parameters === 'binary' || params.some(({ type }) => type.endsWith(']'))
   const wire: WireForm = {
     ...(isBinary && params.length > 0 && { parameters: 'binary' }),
@@ -75,7 +75,7 @@ function wireOf(fields: Fields, params: readonly Parameter[], place: string): Wi
   return Object.keys(wire).length === 0 ? undefined : wire
 }
 
-/** Writes parameters without a type into the text. The others are numbered again. */
+/** Inlines untyped parameters into the SQL, and renumbers the rest. */
 function withLiterals(sql: string, traced: readonly TracedParameter[]) {
   const typed = traced.map(typedParameter)
   if (typed.every((one) => one !== undefined)) return { sql, params: typed }
@@ -89,7 +89,7 @@ function withLiterals(sql: string, traced: readonly TracedParameter[]) {
   return { sql: text, params }
 }
 
-/** Bytes of a type that nobody named are most probably those of a bytea. */
+/** A binary value of unknown type is assumed to be bytea. */
 function typedParameter({ type, text, hex }: TracedParameter): Parameter | undefined {
   if (hex !== undefined) return { type: 'BLOB', text: hex.replaceAll(/../g, '\\x$&') }
   return type === undefined || text === undefined ? undefined : { type, text }

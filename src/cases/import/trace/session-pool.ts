@@ -5,14 +5,20 @@ import { statementKind } from '../../../sql/statement-kind.js'
 
 const SESSION_NAMES = 'abcdefghijklmnopqrstuvwxyz'
 
-/** Gives each connection of a recording a session of the replay: the first one that no other is using. */
+/** Assigns each recorded connection to the first free replay session. */
 export class SessionPool {
   private readonly names: string[] = []
   private readonly byConnection = new Map<string, string>()
-  /** Sessions with settings, temporary tables or the like. Whoever gets one of them next must not find these. */
+  /**
+   * Sessions with leftover state, such as settings or temporary tables, that the next connection
+   * must not see.
+   */
   private readonly used = new Set<string>()
 
-  /** `needsFresh`: only a session will do in which nothing was left. `isUsed`: it must begin anew. */
+  /**
+   * With `needsFresh`, picks only a session without leftover state. If `isUsed` is returned, the
+   * caller must reopen the session.
+   */
   take(connection: string, needsFresh: boolean): { readonly session: string; isUsed: boolean } {
     const known = this.byConnection.get(connection)
     if (known !== undefined) return { session: known, isUsed: false }
@@ -52,11 +58,11 @@ export class SessionPool {
   }
 }
 
-/** What connection pools send between two clients: `DISCARD ALL`, or a list of such statements. */
+/** The statements that connection pools send to reset a connection, such as `DISCARD ALL`. */
 const RESETTING =
   /^(?:DISCARD ALL|RESET ALL|CLOSE ALL|DEALLOCATE ALL|UNLISTEN \*|SET SESSION AUTHORIZATION DEFAULT|SELECT (?:PG_CATALOG \. )?PG_ADVISORY_UNLOCK_ALL \( \))$/
 
-/** Whether these statements, which were sent as one text, give a connection back to its pool without its settings. */
+/** Whether this batch is a pool's reset of a connection. */
 export function isConnectionReset(statements: readonly string[]): boolean {
   const words = statements.map((sql) =>
     significantTokens(sql.slice(0, LENGTH_MAX))

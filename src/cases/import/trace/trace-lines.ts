@@ -1,8 +1,11 @@
 import type { CopyData } from '../../../model/statement.js'
 
-/** Without a `type` the server took it from the statement. `hex` is in PostgreSQL's binary format. */
+/**
+ * A bound parameter. Without `type`, the server inferred the type. `hex` is in PostgreSQL's binary
+ * format.
+ */
 export interface TracedParameter {
-  /** DuckDB's name of the type. `text` can then be cast to it. */
+  /** The DuckDB type to which `text` can be cast. */
   readonly type?: string
   readonly text?: string | null
   readonly hex?: string
@@ -14,34 +17,34 @@ export interface TracedForm {
   readonly params?: readonly TracedParameter[]
   readonly parameters?: 'binary'
   readonly results?: 'binary'
-  /** The format of each column, 0 for text and 1 for binary, where they differ. */
+  /** One digit per result column, 0 for text and 1 for binary. Set only if the formats are mixed. */
   readonly formats?: string
-  /** The same for parameters. */
+  /** Like `formats`, for parameters. */
   readonly bound?: string
-  /** For each parameter 1 where the client has named its type, unless it has named all. */
+  /** One digit per parameter, 1 if the client declared its type. Omitted if it declared all. */
   readonly declared?: string
   /**
-   * The letters of the client's messages since the Execute before, up to its own. Only where they are not the usual
-   * ones: a Sync, and then Parse, Bind, Describe and Execute.
+   * The type letters of the client's messages from the previous Execute up to this one. Omitted for
+   * the usual sequence: Sync, Parse, Bind, Describe, Execute.
    */
   readonly messages?: string
   readonly fetch_rows?: number
-  /** The server refused the text before it was executed. */
+  /** The server rejected the statement before it was executed. */
   readonly describe_only?: true
 }
 
-/** A text that a client sent. `n` is its number, which later lines refer to. */
+/** SQL that a client sent. Later lines refer to it by its number `n`. */
 export interface StatementLine extends TracedForm {
   readonly kind: 'sql'
   readonly session: string
   readonly n: number
   readonly ts_us: number
   readonly sql: string
-  /** Why it cannot be replayed, as the rest of a sentence that begins with the statement. */
+  /** Why it cannot be replayed, as a phrase that continues "The statement ...". */
   readonly left_out?: string
 }
 
-/** What became known of the text number `of` after its line was written. */
+/** Information about statement number `of` that arrived after its line was written. */
 export type LaterLine =
   | {
       readonly kind: 'error'
@@ -55,14 +58,14 @@ export type LaterLine =
   | ({ readonly kind: 'client'; readonly session: string; readonly of: number } & Later)
 
 type Later =
-  /** It was answered here, after other lines had been written. */
+  /** The response arrived at this point, after other lines had been written. */
   | { readonly done: true }
   | { readonly copy: CopyData }
   /** The client read only the first page of its rows. */
   | { readonly abandoned: true }
   | { readonly left_out: string }
 
-/** What a client did that is no SQL text. */
+/** A client event other than SQL: connecting or disconnecting. */
 export interface ClientLine {
   readonly kind: 'client'
   readonly session: string

@@ -17,7 +17,7 @@ export interface TraceRecord extends SentForm {
   readonly database?: string
   readonly timeUs: bigint | undefined
   readonly failed: ErrorClass | undefined
-  /** It waited for a lock that the text before it has released. */
+  /** Whether it waited for a lock that the previous record released. */
   readonly waits?: true
   /** The reader added it as setup, so it is not a statement of the input. */
   readonly isAdded?: true
@@ -26,15 +26,18 @@ export interface TraceRecord extends SentForm {
 const KNOWN_FORMS =
   'Known are {"kind":"sql","connection":1,"sql":"..."} and {"kind":"simple","session":"s", ...}.'
 
-/** What a DuckLake client did (by `connection`) or a PostgreSQL server received (by `session`), one JSON a line. */
+/**
+ * Reads a JSON Lines trace of a DuckLake client (keyed by `connection`) or a PostgreSQL server
+ * (keyed by `session`).
+ */
 export class TraceReader implements RecordReader {
   readonly endOf = endOfLines
   readonly hasOneSession = false
   private readonly records = new RecordsInOrder()
   private lines = 0
-  /** The last line of the part before the last one. */
+  /** The last line before the latest chunk. */
   private settledLine = 0
-  /** By session: its database, from the line with which it began. */
+  /** Each session's database, from its startup line. */
   private readonly databases = new Map<string, string>()
 
   constructor(private readonly fileName: string) {}
@@ -51,7 +54,7 @@ export class TraceReader implements RecordReader {
       if (records.takeLater(fields, this.lines, failureOf(fields))) continue
       const connection = String(fields.connection ?? fields.session ?? '')
       const database = this.databaseOf(connection, fields)
-      // What a user ran is not replayed itself, only what the client sent for it.
+      // Replay only the SQL that the client sent, not the user's command that caused it.
       if (fields.kind === 'client') continue
       const record = { ...readRecord(fields, this.lines, place), connection, database }
       // A server's trace contains a failed text twice: when it arrived, and with its error.

@@ -69,7 +69,7 @@ export function timestampText(timeUs: bigint): string {
   return `${seconds.replace('T', ' ')}.${fraction}+00`
 }
 
-/** The query inside of COPY (query) TO STDOUT, or one for the rows of a table; other statements are unchanged. */
+/** Rewrites COPY ... TO STDOUT as the equivalent query. Other statements are unchanged. */
 export function queryOfCopy(sql: string): string {
   const tokens = tokenize(sql).filter(isSignificant)
   const to = tokens.findLastIndex((token) => /^STDOUT$/i.test(token.text)) - 1

@@ -23,11 +23,14 @@ export interface TracePlan {
 
 interface ConvertOptions {
   readonly skips: SkipCount
-  /** Whether a PostgreSQL server has executed the statements, and not any that speaks its protocol. */
+  /** Whether the statements ran on PostgreSQL itself, rather than on a compatible server. */
   readonly isPostgres: boolean
 }
 
-/** Connections become as few sessions as were in use at once. What failed shall fail again, but for conflicts. */
+/**
+ * Converts records to a plan with as few sessions as were open concurrently. Failed statements are
+ * expected to fail again, except for conflicts.
+ */
 export function convertRecords(
   records: readonly TraceRecord[],
   options: ConvertOptions = { skips: new SkipCount(), isPostgres: false },
@@ -57,7 +60,7 @@ export class TraceConverter {
   private readonly skips: SkipCount
   private readonly translator: Translator
 
-  /** `left`: how many records of each connection are still to come. It is counted down. */
+  /** `left` holds each connection's number of remaining records, and is decremented in place. */
   constructor(
     private readonly left: Map<string, number>,
     { skips, isPostgres }: ConvertOptions,
@@ -66,7 +69,7 @@ export class TraceConverter {
     this.translator = new Translator({ isPostgres })
   }
 
-  /** Gives and forgets the steps so far, with the line of each. */
+  /** Removes and returns the steps so far, with their lines. */
   take() {
     const { steps, lines } = this
     const sources = steps.map((_, index) => this.sources.get(index))
@@ -78,7 +81,7 @@ export class TraceConverter {
 
   add(record: TraceRecord): void {
     const { connection, line } = record
-    // What waits must stand directly behind the statement that it waits for.
+    // A waiting statement must directly follow its blocker, with no close and open steps in between.
     const { session, isUsed } = this.pool.take(connection, record.waits === true)
     if (isUsed) this.renew(session, line)
     const texts = this.textsOf(record, session)
@@ -119,14 +122,17 @@ export class TraceConverter {
     }
   }
 
-  /** Closes the session and opens it again: with fresh settings, and without what was left in it. */
+  /** Closes and reopens the session, to discard its settings and other state. */
   private renew(session: string, line: number): void {
     this.steps.push({ kind: 'close', session }, { kind: 'open', session })
     this.lines.push(line, line)
     this.pool.renewed(session)
   }
 
-  /** An open transaction is rolled back at once, because others may wait for it. */
+  /**
+   * Frees a connection's session. An open transaction is rolled back immediately, because others
+   * may wait for it.
+   */
   private release({ connection, line }: TraceRecord, session: string): void {
     this.left.delete(connection)
     this.pool.release(connection)
@@ -150,7 +156,7 @@ export class TraceConverter {
       return []
     }
     const nowUs = this.transactionUs.get(connection) ?? timeOf(record)
-    // Both texts get the same values.
+    // The DuckDB and PostgreSQL forms must get the same values.
     const bound = (text: string) => {
       let uuids = 0
       return rewrite(text, { nowUs, nextUuid: () => uuidOf(line, ++uuids) })
