@@ -14,7 +14,7 @@ export interface Annotation {
   readonly text: string
 }
 
-/** What makes a run red: the findings that count, and the files that cannot be run. */
+/** Lists what fails a run: counted findings, and files that cannot be run. */
 export function problemsOf(summary: RunSummary, folder: string): readonly Annotation[] {
   return [
     ...inEachFile(summary)

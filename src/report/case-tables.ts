@@ -4,20 +4,20 @@ import { countWaits, type WaitedGroup } from './waited.js'
 
 type CaseFinished = EventOf<'case-finished'>
 
-/** By which the statements of clients at once are counted among what clients did. */
+/** The key under which `clients` counts the statements of concurrent clients. */
 export const CLIENT_STATEMENTS = { what: 'clients', because: 'statements' } as const
 
 export type OracleSummary = CaseTables['oracles'][number]
 
 export type WorkloadSummary = CaseTables['workloads'][number]
 
-/** The workload name of the small questions with which a run of all workloads begins. */
+/** The workload name for the smoke checks that start a run of all workloads. */
 export const QUESTIONS = 'questions'
 
-/** The same for the statements with which goldeneye learned what the endpoint supports, where these had no proper answer. */
+/** The workload name for capability probes that got no valid response. */
 export const EARLY_WORKLOAD = 'probe'
 
-/** Small questions are the same in every run, and do not count as its cases. */
+/** Smoke checks and probes are the same in every run, so they do not count as cases. */
 export function isQuestion(workload: string): boolean {
   return workload === QUESTIONS || workload === EARLY_WORKLOAD
 }
@@ -28,7 +28,10 @@ export function questionsIn(workloads: readonly WorkloadSummary[]): number {
 
 export type CaseTables = Readonly<ReturnType<typeof caseTables>>
 
-/** `waited`: what the clients of cases waited for. Of a case that did not finish, nothing else is known. */
+/**
+ * Aggregates the finished cases. `waited` holds client wait times, which are all that is known of
+ * an unfinished case.
+ */
 export function caseTables(cases: readonly CaseFinished[], waited: readonly WaitedGroup[] = []) {
   const isOf = (group: WaitedGroup) => (one: CaseFinished) =>
     one.workload === group.workload && one.index === group.index
@@ -45,7 +48,7 @@ export function caseTables(cases: readonly CaseFinished[], waited: readonly Wait
     oracles: countVerdicts(cases),
     ignored: addUp(cases.flatMap((event) => event.ignored)),
     skipped: addUp(cases.flatMap((event) => event.skipped)),
-    /** Statements that were sent as a simple query although the plan wanted another way. */
+    /** Statements that were sent as a simple query although the plan specified a different protocol mode. */
     simplified: addUp(cases.flatMap((event) => event.simplified)),
     failures: addUp(cases.flatMap((event) => event.failures)),
     clients: addUp([...cases.flatMap((event) => event.clients), ...cut.flatMap(countWaits)]),
@@ -71,14 +74,17 @@ function countStatements(cases: readonly CaseFinished[]) {
   return {
     cases: cases.length,
     statements: sum(cases, (event) => event.statements),
-    /** What clients at once have sent to the subject. Some of it may have been sent to the reference afterwards. */
+    /**
+     * Statements that concurrent clients sent to the subject. Some may have been replayed on the
+     * reference.
+     */
     clientStatements: sum(cases, clientStatementsOf),
     executedOnBoth: sum(cases, (event) => event.executedOnBoth),
     failedOnBoth: sum(cases, (event) => event.failedOnBoth),
   }
 }
 
-/** 0 where the case had no clients, and in older logs. */
+/** Returns 0 if the case had no clients, and for older logs. */
 export function clientStatementsOf({ clients }: Pick<CaseFinished, 'clients'>): number {
   const { what, because } = CLIENT_STATEMENTS
   return clients.find((one) => one.what === what && one.because === because)?.count ?? 0

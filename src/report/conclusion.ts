@@ -105,7 +105,10 @@ function nextStep(evidence: ConclusionFacts, verdict: RunVerdict): string | unde
   return whyInconclusive(evidence)?.next ?? 'run it again: what the log holds would agree'
 }
 
-/** How the next run ends well although findings are not mended yet. One that was seen only once cannot be accepted. */
+/**
+ * Suggests the command that marks findings as known until they are fixed. Unconfirmed findings
+ * cannot be marked.
+ */
 function howToAccept(findings: readonly FindingSummary[]): string | undefined {
   const all = withCause(findings).filter(({ status }) => status !== 'unconfirmed')
   const ids = all.map(({ id }) => id)
@@ -130,7 +133,7 @@ export function verdictOf(exitCode: number): RunVerdict {
   return VERDICTS[exitCode] ?? 'interrupted'
 }
 
-/** With a smaller part of the statements executed, the canary has hardly an answer that it could corrupt. */
+/** If a smaller fraction of statements was executed, the canary had almost no result to corrupt. */
 const EXECUTED_MIN = 0.1
 
 function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined {
@@ -174,7 +177,7 @@ function whyInconclusive(evidence: ConclusionFacts): MissingEvidence | undefined
   return unjudged ?? findMissingEvidence(evidence.claims)
 }
 
-/** A log may begin after its tables were made, and then a script has to make them. */
+/** Suggests how to supply missing tables, for example if a log starts after they were created. */
 function howToCreateFirst(files: readonly string[]): string {
   const [first = ''] = files
   const isNumbered = files.every((file) => /(?:^|[\\/])V?\d[^\\/]*$/.test(file))
@@ -218,7 +221,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
     const count = failedText(failed, totals.statements)
     return { reason: `${count}${onBoth(evidence, ' on both sides')}: ${most}`, next }
   }
-  // A file may have nothing but statements that shall fail.
+  // A file may consist only of statements that are expected to fail.
   const isMeant =
     totals.failedOnBoth === totals.statements && skipped.length + failures.length === 0
   if (totals.executedOnBoth === 0 && !isMeant) {
@@ -246,7 +249,7 @@ function whyNothingJudged(evidence: ConclusionFacts) {
     const names = idle.map(({ oracle }) => oracle).join(' and ')
     return { reason: `there was nothing to judge for ${names}`, next }
   }
-  // A claim that says what to do explains more than the oracle that it left without a verdict.
+  // A claim with a next step explains more than an oracle that has no verdict because of it.
   const explained = findMissingEvidence(evidence.claims.filter(({ next }) => next !== undefined))
   if (explained) return explained
   const silent = oracles.find((one) => one.inconclusive > 0 && one.agree + one.mismatch === 0)
@@ -268,7 +271,7 @@ export function failedText(failed: number, statements: number): string {
   return `${formatCount(failed)} of ${plural(statements, 'statement')} ${verb}`
 }
 
-/** Where the endpoint lets fewer than one in ten clients in, nobody has tested many at once. */
+/** If the endpoint rejects a larger fraction of the connections, concurrency has not been tested. */
 const REFUSED_SHARE_MAX = 0.9
 
 function whyHardlyConnected({ clients }: ConclusionFacts) {

@@ -27,7 +27,7 @@ export interface EventLogOptions {
   readonly mask: Masker
 }
 
-/** The event log of one run, a line for each event. Whoever opens it must close it. */
+/** A run's event log, with one JSON line per event. The caller must close it. */
 export class EventLog {
   #seq = 0
   #closed = false
@@ -49,7 +49,10 @@ export class EventLog {
     return new EventLog(folder, startedAtMs, descriptor, options)
   }
 
-  /** Goes on with the log of a run, of which only these events stay. The time between the two processes does not count. */
+  /**
+   * Reopens a run's log to resume the run, keeping only these events. The downtime does not count
+   * as elapsed time.
+   */
   static reopen(folder: string, events: readonly RunEvent[], options: EventLogOptions): EventLog {
     const file = join(folder, EVENTS_FILE)
     const lines = events.map((event) => `${JSON.stringify(event)}\n`)
@@ -127,7 +130,10 @@ function openInNewFolder(out: string, folder: string): number {
   }
 }
 
-/** Gives the topmost folder that it made. Node's recursive mkdir never returns where making one fails with ENOENT, as in /proc. */
+/**
+ * Creates missing folders and returns the topmost one created. Node's recursive mkdir hangs if
+ * mkdir fails with ENOENT, as in /proc.
+ */
 function makeFolders(folder: string): string | undefined {
   if (existsSync(folder)) return undefined
   const above = makeFolders(dirname(folder))

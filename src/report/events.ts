@@ -16,7 +16,7 @@ const counted = z.object({ what: z.string(), because: z.string(), count })
 export const factsSchema = z.object({
   name: z.string(),
   version: z.string(),
-  /** The version of the DuckDB that runs there; missing where there is none, and in older logs. */
+  /** The target's DuckDB version. Missing if it does not run DuckDB, and in older logs. */
   duckdb: z.string().optional(),
   profile: z.string(),
   address: z.string(),
@@ -41,10 +41,10 @@ const verdictSchema = z.object({
   because: z.string().optional(),
 })
 
-/** One step of a finding's smallest case, and the answer of each side in a few words (`ok`, `2 rows`). */
+/** One step of a finding's minimal case, with a short form of each side's result (`ok`, `2 rows`). */
 const stepSchema = z.object({
   session: z.string(),
-  /** Whose messages the session sends. */
+  /** The driver whose messages the session imitates. */
   driver: z.string().optional(),
   text: z.string(),
   delivery: z.string().optional(),
@@ -52,9 +52,9 @@ const stepSchema = z.object({
   params: z.string().optional(),
   /** Whether one of its parameters is NULL. */
   hasNull: z.boolean().optional(),
-  /** Whether the endpoint gets one of them with the OID 0, and has to infer its type. */
+  /** Whether a parameter is sent with OID 0, so that the endpoint must infer its type. */
   hasUndeclared: z.boolean().optional(),
-  /** The OID of the column in the subject's answer, if that has exactly one column. */
+  /** The type OID of the subject's result, if it has exactly one column. */
   oid: z.number().optional(),
   reference: z.string(),
   subject: z.string(),
@@ -117,7 +117,7 @@ const clientLoadSchema = z.object({
       maxMs: milliseconds,
     }),
   ),
-  /** How busy goldeneye itself was. The times above are without its pauses. */
+  /** goldeneye's own load. Its pauses are subtracted from the times above. */
   own: z.object({ memoryBytesMax: count, pausedMs: milliseconds, pauseMsMax: milliseconds }),
 })
 
@@ -128,7 +128,7 @@ const caseFinished = z.object({
   ...ofCase,
   verdicts: listOf(verdictSchema),
   notJudgedBy: listOf(z.string()).default([]),
-  /** Sent to both targets; then how many of them both executed, and how many both refused. */
+  /** Statements sent to both targets. The next two count those that succeeded and failed on both. */
   statements: count,
   executedOnBoth: count,
   failedOnBoth: count,
@@ -139,32 +139,44 @@ const caseFinished = z.object({
   newFeatures: listOf(z.string()),
   ignored: listOf(counted).default([]),
   skipped: listOf(counted).default([]),
-  /** Statements that were sent as a simple query, because the endpoint does not support the planned way. */
+  /** Statements sent as a simple query, because the endpoint does not support the planned protocol mode. */
   simplified: listOf(counted).default([]),
   clients: listOf(counted).default([]),
   load: clientLoadSchema.optional(),
-  /** Acknowledged writes that were not there after faults; missing where there were no faults, or nobody could look. */
+  /**
+   * Acknowledged writes that were lost after injected faults. Missing if there were no faults, or
+   * the data could not be read.
+   */
   lostWrites: z
     .object({ count, first: lostWriteSchema.optional(), last: lostWriteSchema.optional() })
     .optional(),
-  /** The kind of mismatch that the case showed when it was recorded, if it no longer shows it. */
+  /** If a recorded case no longer reproduces its mismatch: the kind of that mismatch. */
   mended: z.string().optional(),
   /** How often a repeated case was run. The other fields are those of its last run. */
   runs: count.optional(),
-  /** What the same seed gives again each time; missing in older logs, and what clients at once have answered. */
+  /**
+   * Hashes that are stable for a given seed. Missing in older logs. Results of concurrent clients
+   * are not hashed.
+   */
   hashes: z
     .object({ plan: z.string(), answers: z.string().optional(), states: listOf(z.string()) })
     .optional(),
 })
 
-/** Written as soon as the clients have ended, so that the log has it even if the endpoint is lost before the case ends. */
+/**
+ * Logged as soon as the clients finish, so that it survives even if the endpoint is lost before the
+ * case ends.
+ */
 const clientsWaited = z.object({
   type: z.literal('clients-waited'),
   ...ofCase,
-  /** The clients began after this number of steps of the case. */
+  /** The number of steps that ran before the clients started. */
   at: count,
   load: clientLoadSchema,
-  /** Every connection and statement, in the order in which it ended. Of very many, the short ones are not all there. */
+  /**
+   * The wait for each connection and statement, in order of completion. If there are very many,
+   * some short ones are dropped.
+   */
   waits: listOf(
     z.object({
       session: z.string(),
@@ -176,14 +188,17 @@ const clientsWaited = z.object({
   ),
 })
 
-/** The faults that a client caused, and who could write meanwhile. Times begin with the clients. */
+/**
+ * The faults that a client injected, and the write availability during them. Times are relative to
+ * the start of the clients.
+ */
 const faultsCaused = z.object({
   type: z.literal('faults-caused'),
   ...ofCase,
-  /** The clients began after this number of steps of the case. */
+  /** The number of steps that ran before the clients started. */
   at: count,
   elapsedMs: milliseconds,
-  /** Which node took writes, each time that a client asked; without `node` there was none. */
+  /** The leader at each time that a client checked. `node` is missing if there was no leader. */
   leaders: listOf(z.object({ node: z.string().optional(), atMs: milliseconds })),
   faults: listOf(
     z.object({
@@ -191,15 +206,21 @@ const faultsCaused = z.object({
       node: z.string().optional(),
       atMs: milliseconds,
       ms: milliseconds,
-      /** Why it could not be done. */
+      /** Why the fault could not be injected. */
       because: z.string().optional(),
-      /** How many writes were acknowledged before. */
+      /** The number of writes acknowledged before the fault. */
       acknowledged: count,
-      /** The longest time without an acknowledged write from the fault to the next one; without `ms` it lasted until the end. */
+      /**
+       * The longest gap without an acknowledged write between this fault and the next. `ms` is
+       * missing if it lasted until the end.
+       */
       silence: z.object({ atMs: milliseconds, ms: milliseconds.optional() }),
     }),
   ),
-  /** Writes of a session that follow each other on one node and end in one way are one entry, up to the next pause. */
+  /**
+   * Each session's writes. Consecutive writes with the same node and outcome are merged into one
+   * entry, up to a pause.
+   */
   sessions: listOf(
     z.object({
       session: z.string(),
@@ -225,13 +246,16 @@ const caseNotRun = z.object({
   isLeftOut: z.boolean().default(false),
 })
 
-/** A mismatch that is not known, written before the case is run again, so that the log has it even if the run stops. */
+/**
+ * A mismatch that no known difference covers. It is logged before triage, so that it survives if
+ * the run stops.
+ */
 const mismatchSeen = z.object({
   type: z.literal('mismatch-seen'),
   ...ofCase,
   oracle: z.string(),
   mismatch: mismatchSchema,
-  /** The statement that showed it; undefined for a difference in the end state. */
+  /** The statement with the mismatch. Undefined for a difference in the final state. */
   statement: z.string().optional(),
 })
 
@@ -241,7 +265,7 @@ const findingOpened = z.object({
   finding: z.string(),
   oracle: z.string(),
   ...ofCase,
-  /** Where the case is a file: the line of the statement that showed it. */
+  /** If the case is a file: the line of the statement with the mismatch. */
   line: count.optional(),
   /** The file of that line, if it is a migration or an included file. */
   file: z.string().optional(),
@@ -251,9 +275,9 @@ const findingOpened = z.object({
 const findingConfirmed = z.object({
   type: z.literal('finding-confirmed'),
   finding: z.string(),
-  /** How often the finding was reproduced ... */
+  /** The number of attempts that reproduced the finding. */
   times: count,
-  /** ... in this many repetitions. */
+  /** The total number of attempts. */
   of: count,
 })
 
@@ -264,7 +288,7 @@ const findingReduced = z.object({
   stepsAfter: count,
   executions: count,
   elapsedMs: z.number().nonnegative(),
-  /** False if the reducer's budget ended too early, or the fault showed too seldom. */
+  /** False if the reducer ran out of budget, or the bug reproduced too rarely. */
   minimal: z.boolean(),
   /** What could not be removed: each failed removal of the last round, and what happened without that part. */
   mattered: listOf(z.object({ what: z.string(), instead: z.string() })).default([]),
@@ -275,23 +299,26 @@ const findingClosed = z.object({
   finding: z.string(),
   /** The fingerprint: `GE-` and eight hexadecimal digits. */
   id: z.string().regex(/^GE-[0-9a-f]{8}$/),
-  /** The fingerprint of an earlier finding with the same cause; missing where this is the first one. */
+  /** The id of an earlier finding that this one probably duplicates. */
   cause: z.string().optional(),
   status: z.enum(['confirmed', 'flaky', 'unconfirmed']),
-  /** What was seen, where the endpoint was gone or the time was up. Such a finding counts although it is not confirmed. */
+  /**
+   * What was observed, if the endpoint was lost or time ran out before confirmation. Such a finding
+   * still counts.
+   */
   observed: z.string().optional(),
   case: z.string(),
   originalCase: z.string(),
   /** For a regression: the check that regressed. Its statement may have older failures too. */
   headline: z.string().optional(),
-  /** The smallest case as a sqllogictest file with the reference's answers. */
+  /** The minimal case as a sqllogictest file with the reference's results. */
   test: z.string().optional(),
   mismatch: mismatchSchema,
-  /** Set where `mismatch.reference` is what an oracle expects, or another answer of the subject. */
+  /** Set if `mismatch.reference` holds an oracle's expectation or a second result of the subject. */
   subjectAlone: z.boolean().optional(),
-  /** Where the mismatch shows wrong rows in a table: the step of the smallest case that leaves them, and how they differ. */
+  /** If a table has wrong rows: the step of the minimal case that wrote them, and how they differ. */
   write: z.object({ stepIndex: z.number(), table: z.string(), summary: z.string() }).optional(),
-  /** The properties by which a known difference recognises the smallest case. */
+  /** The match key: the properties by which a known difference recognizes the minimal case. */
   sighting: z
     .object({
       skeleton: z.string(),
@@ -305,33 +332,42 @@ const findingClosed = z.object({
       uses: listOf(z.string()).optional(),
     })
     .optional(),
-  /** Names the answers that showed the original mismatch, so that they are recognised once the finding is accepted. */
+  /**
+   * A digest of the original mismatching results, used to recognize them once the finding is marked
+   * as known.
+   */
   answers: z.string().optional(),
   signature: listOf(z.string()).default([]),
   steps: listOf(stepSchema).default([]),
   attribution: z.string().optional(),
-  /** What the votes say is at fault: engine, optimizer, unstable, node, wire, genuine. */
+  /**
+   * The component at fault, according to the attribution runs: engine, optimizer, unstable, node,
+   * wire, genuine.
+   */
   blame: z.string().optional(),
-  /** What the subject does wrong, where a run has shown it: `an earlier SET has no effect`. */
+  /** The subject's bug, if an experiment has identified it: `an earlier SET has no effect`. */
   diagnosis: z.string().optional(),
-  /** The text that the subject's DuckDB gets in place of the statement, where that explains its answer. */
+  /** The SQL to which the server rewrites the statement, if that explains its result. */
   rewritten: z.string().optional(),
-  /** Whether the smallest case, run again in other ways, agrees with the reference's first answer. */
+  /**
+   * The attribution runs: whether each variant of the minimal case agrees with the reference's
+   * first result.
+   */
   votes: listOf(voteSchema).default([]),
 })
 
-/** A further case that shows a finding. It was recognised without running it again. */
+/** A further occurrence of a finding, recognized without a rerun. */
 const findingSeen = z.object({
   type: z.literal('finding-seen'),
   id: z.string(),
   ...ofCase,
-  /** How it showed there, without names and values: `DATE became oid 25`, `DATE: rounded (binary)`. */
+  /** Its symptom, without names or values: `DATE became oid 25`, `DATE: rounded (binary)`. */
   shows: z.string().optional(),
-  /** The kind of the statement that showed it so: `ROLLBACK`. */
+  /** The kind of statement with that symptom: `ROLLBACK`. */
   at: z.string().optional(),
   /** The SQL with the mismatch. */
   statement: z.string().optional(),
-  /** Names the answers that showed it, as in finding-closed. */
+  /** A digest of the mismatching results, as in finding-closed. */
   answers: z.string().optional(),
 })
 
@@ -342,7 +378,7 @@ const incident = z.object({
   detail: z.string(),
   /** Logged before a fault command runs, and again after its repair. The command is not logged, because it may hold secrets. */
   fault: z.object({ action: z.string(), node: z.string(), isRepaired: z.boolean() }).optional(),
-  /** The case whose mismatch ends here. */
+  /** The case whose pending mismatch this incident closes. */
   workload: z.string().optional(),
   index: count.optional(),
 })
@@ -362,7 +398,7 @@ const canary = z.object({
   caught: z.boolean(),
 })
 
-/** What a run with --guidance has reached, earlier runs included, and what none of them has. */
+/** The coverage of a run with --guidance, including earlier runs, and what no run has reached. */
 const coverage = z.object({
   type: z.literal('coverage'),
   plans: count,
@@ -382,7 +418,7 @@ const knownListed = z.object({
       expires: z.string().optional(),
       isExpired: z.boolean(),
       notHere: z.string().optional(),
-      /** The text of its file, by which it is known again where this run is the baseline of another. */
+      /** The text of its case file, which identifies it when this run is used as a baseline. */
       case: z.string().optional(),
     }),
   ),
@@ -399,10 +435,13 @@ const knownMatched = z.object({
   isReduced: z.boolean(),
 })
 
-/** Every mismatch before this event was looked into. A run that goes on later need not run those cases again. */
+/** All mismatches before this event have been triaged, so a resumed run need not rerun their cases. */
 const checkpoint = z.object({
   type: z.literal('checkpoint'),
-  /** Only in earlier versions, which wrote one at the end, whatever was left. By workload: the first case that was not run. */
+  /**
+   * The first case of each workload that did not run. Only older versions wrote this, at the end of
+   * a run, even with triage pending.
+   */
   next: z.record(z.string(), count).optional(),
 })
 
@@ -431,9 +470,9 @@ const runFinished = z.object({
   type: z.literal('run-finished'),
   exitCode: count,
   reason: z.string(),
-  /** The part of the run's time that goldeneye's own process has computed; more than 1 with several threads. */
+  /** goldeneye's CPU time as a fraction of the elapsed time. It may exceed 1 with several threads. */
   busy: z.number().nonnegative().optional(),
-  /** The part of the time in which the cores of this machine had nothing to do, whoever used them. */
+  /** The fraction of the time in which this machine's cores were idle, across all processes. */
   idle: z.number().min(0).max(1).optional(),
 })
 
@@ -479,7 +518,7 @@ export const EVENT_TYPES: ReadonlySet<string> = new Set(
   bodySchema.options.map((option) => option.shape.type.value),
 )
 
-/** An event as a campaign appends it, without number and time. */
+/** An event as a campaign appends it, without sequence number and time. */
 export type EventBody = Readonly<z.input<typeof bodySchema>>
 
 /** An event as it is read: numbered from 0, with its time in milliseconds since the run began. */
@@ -489,7 +528,7 @@ export type EventType = RunEvent['type']
 
 export type EventOf<T extends EventType> = Extract<RunEvent, { readonly type: T }>
 
-/** What an event says, without its type, number and time. */
+/** An event's payload, without its type, sequence number and time. */
 export type FactsOf<T extends EventType> = Omit<EventOf<T>, 'v' | 'seq' | 't' | 'type'>
 
 export function factsOf<T extends EventType>(event: EventOf<T>): FactsOf<T> {

@@ -7,11 +7,11 @@ import { formatCount, formatDuration, plural } from './numbers.js'
 import type { ReportTable } from './tables.js'
 import { visible } from './visible.js'
 
-/** The faults of a case, who could write meanwhile, and what was lost. */
+/** A case's injected faults, the write availability during them, and the lost writes. */
 export type CaseFaults = ReturnType<typeof casesWithFaults>[number]
 export type Fault = CaseFaults['faults'][number]
 
-/** Where a case was run again, its last run counts. */
+/** Joins the fault and finish events of each case. If a case was rerun, its last run counts. */
 export function casesWithFaults(
   caused: readonly EventOf<'faults-caused'>[],
   finished: readonly EventOf<'case-finished'>[],
@@ -44,13 +44,16 @@ export function faultText({
   return visible(node === undefined ? done : `${node} ${done}`)
 }
 
-/** Whether it does harm to a node until it is undone. */
+/** Whether the fault was injected successfully and disrupts a node until it is undone. */
 export function isHarm({ action, node, because }: Fault): boolean {
   const isUndone = action === 'upgrade' || Object.hasOwn(UNDONE_BY, action)
   return node !== undefined && because === undefined && isUndone
 }
 
-/** Who led for how long, as far as that is known: nobody knows it after a fault of the leader, until a client asks again. */
+/**
+ * Lists the known leadership periods. After a fault on the leader, the leader is unknown until a
+ * client checks again.
+ */
 export function leadersOf({ leaders, faults, elapsedMs }: CaseFaults) {
   return leaders.map(({ node, atMs: fromMs }, at) => {
     const harm = faults.find(
@@ -78,7 +81,10 @@ export function faultsText(one: CaseFaults): string {
   ].join(', ')
 }
 
-/** Example: `n1 (leader) killed, n2, n3 paused`. That connections are cut then only frees their clients. */
+/**
+ * Example: `n1 (leader) killed, n2, n3 paused`. Cut connections are omitted if nodes had faults, as
+ * they only unblock clients.
+ */
 function harmText(one: CaseFaults): string {
   const { faults } = one
   const leaders = leadersOf(one)

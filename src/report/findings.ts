@@ -9,13 +9,16 @@ import { type EventOf, type FactsOf, factsOf, type RunEvent } from './events.js'
 export interface Occurrence {
   readonly workload: string
   readonly index: number
-  /** Where the workload is a file: the line of the statement that showed it. */
+  /** If the workload is a file: the line of the statement with the mismatch. */
   readonly line?: number
   /** The file of that line, if it is a migration or an included file. */
   readonly file?: string
 }
 
-/** Everything known about one fingerprint, by the best confirmed case that showed it; among equals the smallest. */
+/**
+ * Everything known about one finding id. It is represented by its best confirmed case, and then by
+ * the smallest.
+ */
 export interface FindingSummary
   extends Occurrence,
     Omit<FactsOf<'finding-closed'>, 'finding' | 'answers'> {
@@ -23,21 +26,24 @@ export interface FindingSummary
   readonly openedMs: number
   readonly confirmed: Omit<FactsOf<'finding-confirmed'>, 'finding'> | undefined
   readonly reduced: Omit<FactsOf<'finding-reduced'>, 'finding'> | undefined
-  /** Every case that showed it, the oldest first. */
+  /** Every case in which it occurred, oldest first. */
   readonly seen: readonly Occurrence[]
   /** The SQL of further occurrences. Absent in older logs. */
   readonly statements?: readonly (Occurrence & { readonly sql: string })[]
   readonly shows: readonly string[]
-  /** The kinds of the statements that showed it as its smallest case does. */
+  /** The kinds of statement that had the same symptom as the minimal case. */
   readonly seenAt: readonly string[]
-  /** The names of the answers that showed it, by which a later run recognises them. Empty in older logs. */
+  /** Digests of the mismatching results, by which a later run recognizes them. Empty in older logs. */
   readonly answers: readonly string[]
 }
 
 /** `observed` of a finding that the run had no time to confirm and reduce. The event log stores this text. */
 export const NOT_TRIAGED = 'not reduced yet'
 
-/** What another engine or endpoint shows as well makes no run fail: by what the votes blame, how reports say so. */
+/**
+ * Labels, by `blame`, for findings that do not fail a run because another engine or endpoint has
+ * them too.
+ */
 const ELSEWHERE: Readonly<Record<string, string>> = {
   version: 'a difference between versions of DuckDB',
   baseline: 'also in the baseline',
@@ -63,15 +69,16 @@ export function isCounted(
   return isSure && cause === undefined && elsewhereText(finding) === undefined
 }
 
-/** The findings that make a run fail, and those that have their cause. */
+/** Returns the findings that fail a run, and their duplicates. */
 export function withCause(findings: readonly FindingSummary[]): readonly FindingSummary[] {
   const causes = new Set(findings.filter(isCounted).map(({ id }) => id))
   return findings.filter(({ id, cause }) => causes.has(cause ?? id))
 }
 
 /**
- * By what else another run knows this finding: the ids of those that it explains, of which one may name the cause there, and the
- * answers that showed them, because an id depends on how small its case became in time.
+ * Lists the aliases by which another run may know this finding. These are the ids of its
+ * duplicates, since any of them may lead the group there, and the result digests, since an id
+ * depends on how far the case was reduced.
  */
 export function otherNames(
   { id }: FindingSummary,
@@ -107,7 +114,7 @@ export function groupFindings(events: readonly RunEvent[]) {
   }
   for (const { cause, sighting, status, mismatch, steps } of byId.values()) {
     const first = byId.get(cause ?? '')
-    // What could not be run again only looks like its cause, and says nothing of how far that reaches.
+    // An unconfirmed duplicate only resembles the finding, so it is no evidence of the bug's scope.
     if (!first || !sighting || status === 'unconfirmed') continue
     const step = steps[mismatch.stepIndex ?? -1]
     const at = step?.driver ? undefined : kindOfText(step?.text)
@@ -120,7 +127,7 @@ export function groupFindings(events: readonly RunEvent[]) {
       findingGravity(one) - findingGravity(other) || isWaiting(one) - isWaiting(other),
   )
   const all = [...new Set(gravest.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
-  // What makes the run fail comes first, the gravest before the others.
+  // Findings that fail the run come first, in order of severity.
   const findings = [...all.filter(isCounted), ...all.filter((one) => !isCounted(one))]
   return { groups: groupsOf(findings), findings, open }
 }
@@ -135,12 +142,15 @@ function withWay(
   return { ...finding, shows: [...finding.shows, shows], seenAt: isNew ? [...seenAt, at] : seenAt }
 }
 
-/** The kind of the statement with a mismatch. Undefined for a text of which any statement may be meant. */
+/** Returns the statement kind, or undefined for a batch, in which any statement could have the mismatch. */
 export function kindOfText(sql = ''): string | undefined {
   return splitStatements(sql).length === 1 ? statementKind(sql) : undefined
 }
 
-/** How a finding shows. A query for one value gets its type in front, unless the text names a change: `DATE: unknown timeout where rows was right`. */
+/**
+ * Formats a symptom. For a single-value query, it prepends the type unless the symptom names it:
+ * `DATE: unknown timeout where rows was right`.
+ */
 export function waysOf(seen: StatementForm & Way): string {
   const isNamed =
     parseValueSymptom(seen.shows) || parseReplacement(seen.shows) || !isOfOneValue(seen)
@@ -196,7 +206,7 @@ function summaryOf(events: FindingEvents): FindingSummary | undefined {
 
 type FindingEvent = 'finding-closed' | 'finding-confirmed' | 'finding-reduced'
 
-/** The provisional name of a finding says nothing once its events are joined. */
+/** Drops the finding's provisional name, which is not needed once its events are joined. */
 function withoutName<T extends FindingEvent>(event: EventOf<T>): Omit<FactsOf<T>, 'finding'> {
   const { finding: _, ...facts } = factsOf(event) as FactsOf<T> & { readonly finding: string }
   return facts

@@ -10,7 +10,7 @@ export type KnownSummary = EventOf<'known-listed'>['known'][number] & {
 export function knownSummaries(events: readonly RunEvent[]): readonly KnownSummary[] {
   const matched = events.flatMap((event) => (event.type === 'known-matched' ? event : []))
   const listed = events.flatMap((event) => (event.type === 'known-listed' ? event.known : []))
-  // Each process of a run lists them.
+  // Each process of a resumed or sharded run logs the list again.
   return [...new Map(listed.map((known) => [known.name, known])).values()].map((known) => {
     const same = matched.filter(({ name }) => name === known.name)
     const cases = new Set(same.map(({ workload, index }) => `${workload} ${index}`)).size
@@ -61,7 +61,10 @@ export interface KnownUse {
   readonly shows: readonly string[]
 }
 
-/** Reads logs, the latest first. Of each known difference it counts only the latest `runsMax` runs to which it applied. */
+/**
+ * Counts how often each known difference occurred in the latest `runsMax` runs to which it applied.
+ * Pass the newest log first.
+ */
 export function knownUse(
   logs: Iterable<readonly RunEvent[]>,
   runsMax: number,

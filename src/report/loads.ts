@@ -13,7 +13,7 @@ export function loadText(load: CaseLoad): string {
   return `${workload} #${index}: ${formatCount(sessions)} sessions in ${formatDuration(elapsedMs)}, ${done}`
 }
 
-/** How busy goldeneye itself was, so that nobody takes its slowness for the endpoint's. */
+/** Describes goldeneye's own load, so that its slowness is not mistaken for the endpoint's. */
 export function ownLoadText({ own }: CaseLoad): string {
   const { memoryBytesMax, pausedMs, pauseMsMax } = own
   const paused = `busy with itself for ${formatDuration(pausedMs)} in all and ${formatDuration(pauseMsMax)} at most, which is taken off these times`

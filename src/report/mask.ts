@@ -3,7 +3,10 @@ import { isOrdinary, literally, MASK, replacePasswords, wholeWord } from '../mod
 
 export type Masker = (text: string) => string
 
-/** What comes before a password, such as `PASSWORD 'x'` or `password: x`. It tells a password from an ordinary word. */
+/**
+ * The context of a password, such as `PASSWORD 'x'` or `password: x`. A password that is an
+ * ordinary word is masked only there.
+ */
 const BEFORE = String.raw`(?<=\bpass(?:word|wd|phrase)?\b[\s:='"(]{1,4})`
 
 /** Masks the given secrets, those of all files that were read, and the passwords in URLs and connection strings. */
@@ -27,7 +30,10 @@ function anyOf(patterns: readonly string[], flags: string): RegExp | undefined {
   return patterns.length > 0 ? new RegExp(patterns.join('|'), flags) : undefined
 }
 
-/** goldeneye's own words: a password that equals one of them must not make the log unreadable. */
+/**
+ * Keys whose values goldeneye defines. They are not masked, or a password equal to one would make
+ * the log unparsable.
+ */
 const OUR_WORDS = /^(?:type|kind|role|verdict|status|id|seed)$/
 
 /** Masks every string in a value that will be written as JSON; a bigint becomes decimal text. */

@@ -1,4 +1,4 @@
-/** The messages of a server by their type, with the names that PostgreSQL's manual and the code of servers have. */
+/** Backend message names by type byte, as in PostgreSQL's manual. */
 const NAMES: Readonly<Record<string, string>> = {
   '1': 'ParseComplete',
   '2': 'BindComplete',
@@ -19,8 +19,9 @@ const NAMES: Readonly<Record<string, string>> = {
 }
 
 /**
- * A violation itself has only the type, because ids and known differences are made of its text. Bytes with an impossible length
- * may be no message at all, so they get no name.
+ * Replaces type bytes with message names for display. The stored violation keeps the byte, because
+ * finding ids and known differences depend on its text. Bytes with an impossible length may not be
+ * a message at all, so they get no name.
  */
 export function withMessageNames(text: string): string {
   return text.replace(
@@ -29,7 +30,7 @@ export function withMessageNames(text: string): string {
   )
 }
 
-/** The messages of a client, by the letters of a `-- @delivery` line. */
+/** Frontend message names, by the letters of a `-- @delivery` line. */
 const OF_CLIENT: Readonly<Record<string, string>> = {
   P: 'Parse',
   B: 'Bind',

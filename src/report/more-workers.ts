@@ -1,17 +1,23 @@
 import { percent } from './numbers.js'
 import type { RunSummary } from './summary.js'
 
-/** With DuckDB on both sides of one machine, this process computes for a third of the time for each worker. */
+/**
+ * With DuckDB on both sides on one machine, each worker keeps this process busy about a third of
+ * the time.
+ */
 const BUSY_PER_WORKER = 0.35
-/** Below this it mostly waits for the endpoint. */
+/** Below this CPU share per worker, the process is mostly waiting for the endpoint. */
 const BUSY_MAX = 0.15
-/** In a shorter run, starting takes a large part. */
+/** In a shorter run, startup dominates. */
 const ELAPSED_MS_MIN = 10_000
 const WORKERS_MAX = 8
-/** If the workers had cases for less of the time, others would have none. The rest went into findings, for example. */
+/**
+ * If the workers ran cases for less of the time, for example because of triage, more workers would
+ * be idle.
+ */
 const USED_MIN = 0.5
 
-/** What to do about a run that mostly waited for an endpoint; undefined where more workers would not make it faster. */
+/** Suggests more workers for a run that mostly waited for the endpoint. Undefined if they would not help. */
 export function moreWorkersText(
   run: Pick<RunSummary, 'busy' | 'idle' | 'shareableMs' | 'elapsedMs' | 'started'>,
 ): string | undefined {
@@ -24,7 +30,7 @@ export function moreWorkersText(
   if (shareableMs < USED_MIN * workers * elapsedMs) return undefined
   const perWorker = busy / workers
   if (perWorker >= BUSY_MAX) return undefined
-  // The cores of this machine may be in use by an endpoint on it, or by others.
+  // A local endpoint or other processes may already be using this machine's cores.
   const roomFor = Math.floor(workers / Math.max(1 - idle, 0.01))
   const filling = Math.round(BUSY_PER_WORKER / Math.max(perWorker, 0.01))
   const useful = Math.min(WORKERS_MAX, filling, roomFor)

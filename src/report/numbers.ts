@@ -37,7 +37,7 @@ function pad(number: number): string {
   return String(number).padStart(2, '0')
 }
 
-/** A tenth of a millisecond or of a pixel is exact enough, and a log or a page has thousands of these numbers. */
+/** Rounds to one decimal. That is enough for milliseconds and pixels, and keeps logs and pages small. */
 export function inTenths(value: number): number {
   return Math.round(value * 10) / 10
 }

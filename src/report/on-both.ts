@@ -8,7 +8,7 @@ export function hasNoReference({ reference }: WithReference): boolean {
   return reference !== undefined && isAbsent(reference)
 }
 
-/** What stands behind `executed` or `refused`: nothing where there is no reference. */
+/** Returns a suffix such as ` on both`, or an empty string if the run has no reference. */
 export function onBoth(run: WithReference, words = ' on both'): string {
   return hasNoReference(run) ? '' : words
 }

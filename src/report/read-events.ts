@@ -5,7 +5,7 @@ import { EVENT_TYPES, EVENT_VERSION, eventSchema, type RunEvent } from './events
 
 const versioned = z.looseObject({ v: z.number().int().positive(), type: z.string() })
 
-/** Reads a log without an incomplete last line, and without events of later versions. Throws UsageError. */
+/** Reads an event log, ignoring an incomplete last line and unknown event types. Throws UsageError. */
 export function readEvents(file: string): readonly RunEvent[] {
   const lines = readText(file).split('\n')
   // The text after the last line feed is incomplete, or empty if the log is complete.

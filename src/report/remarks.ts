@@ -36,7 +36,10 @@ import {
 export interface Remarks {
   readonly title: string
   readonly lines: readonly string[]
-  /** What a terminal shows before each line in place of the title; undefined where only pages have room for them. */
+  /**
+   * The prefix that a terminal shows on each line instead of the title. If undefined, the lines
+   * appear only in report files.
+   */
   readonly mark?: string
   readonly tone?: TextColour
 }
@@ -48,14 +51,14 @@ type Row = readonly [
   tone?: TextColour,
 ]
 
-/** On a terminal of the usual width a reason of this length takes two lines. */
+/** On a typical terminal, a reason of this length takes two lines. */
 const DOUBTS_ON_TERMINAL = { reasonsMax: 5, lengthMax: 180 }
 const DOUBTS_ON_PAGE = { reasonsMax: 100, lengthMax: 400 }
 const NAMES_ON_TERMINAL = 12
 const PLACES_ON_TERMINAL = 3
 const PLACES_ON_PAGE = 200
 
-/** What a reader should know before believing the conclusion, the most important first. */
+/** Lists the caveats that a reader should know before trusting the conclusion, most important first. */
 export function remarksOf(
   summary: RunSummary,
   place: 'terminal' | 'page' = 'page',
@@ -68,7 +71,7 @@ export function remarksOf(
   const isUnchecked = summary.ignored.some(({ what }) => what === WITHOUT_PROFILE.what)
   return filled([
     ['Workloads that did not run', [describeIdleWorkloads(summary)], '! ', 'info'],
-    // Pages have all of each finding.
+    // Report files show every finding in full.
     ['Graver', isShort ? graverTexts(summary.findings) : [], '! ', 'fail'],
     ['Other files', summary.findings.map((one) => otherFilesText(one, summary)), '! ', 'fail'],
     ...listCheckRemarks(summary.checks).map(({ title, lines, mark }): Row => [title, lines, mark]),
@@ -84,7 +87,7 @@ export function remarksOf(
       'info',
     ],
     ['Versions', [versionsText(summary)], ''],
-    // Pages have a table for each.
+    // Report files have a table for each case with faults.
     ['Faults', isShort ? summary.faults.map(faultsText) : [], ''],
     ['Lost', summary.lost.map((one) => lostText(one, summary)), '! ', 'info'],
     [
@@ -152,9 +155,12 @@ function describeIdleWorkloads(summary: RunSummary): string | undefined {
     : undefined
 }
 
-/** Names each workload of which more than half fails on both sides: that they agree proves little then. */
+/**
+ * Warns about workloads in which more than half of the statements fail on both sides, since
+ * agreement then proves little.
+ */
 function hardlyExecuted(summary: RunSummary): readonly string[] {
-  // A generated case creates all that it needs.
+  // A generated case creates its own tables, so its failures come from statements skipped after a finding.
   const isCut = summary.findings.length > 0 && !summary.started.config.files
   const needed = isCut
     ? 'a statement that was left out for its finding'
@@ -164,7 +170,7 @@ function hardlyExecuted(summary: RunSummary): readonly string[] {
     : summary.failures.length === 0
       ? 'see below why they were not executed'
       : `do they need ${needed}?`
-  // Where neither has an entry, the statements were meant to fail.
+  // Without unexpected failures or skips, the statements were meant to fail.
   if (summary.failures.length + summary.skipped.length === 0) return []
   return summary.workloads
     .filter(({ statements, failedOnBoth }) => failedOnBoth * 2 > statements)
@@ -247,7 +253,7 @@ function listOccurrences({ statements = [] }: FindingSummary): readonly string[]
 /** Lists the types and statements that a headline shortens to `and 24 others`. */
 function reachLines({ shows, seenAt }: FindingSummary): readonly string[] {
   const all = new Set(shows)
-  // What is wrong in the text of a result is so in the other formats, too.
+  // A symptom in the text format implies the same one in the other formats.
   const ways = [...all]
     .filter((one) => one === readWay(one).shows || !all.has(readWay(one).shows))
     .sort()

@@ -33,7 +33,7 @@ export function readRun(folder: string): RunSummary {
   return summarize(readEvents(join(folder, EVENTS_FILE)))
 }
 
-/** Writes all reports again from the event log alone: changes to them are lost. Throws UsageError. */
+/** Regenerates all reports from the event log, overwriting any edits. Throws UsageError. */
 export function renderRun(
   folder: string,
   reporters: readonly FileReporter[] = FILE_REPORTERS,
@@ -58,7 +58,7 @@ export function rememberRun(folder: string, summary: RunSummary): void {
   })
 }
 
-/** The folder as a person would type it: relative to the working directory if it is inside of it. */
+/** Shortens a folder for display: relative to the working directory if it is inside it. */
 export function shownPath(folder: string): string {
   const path = relative('', folder)
   return path === '' || path.startsWith('..') ? folder : path
@@ -86,7 +86,7 @@ function runJson({ started, elapsedMs, finished, exitCode, reason, ...summary }:
   return { schema: 'goldeneye.run/1', ...started, targets, ...end }
 }
 
-/** Writes a file completely or not at all; creates its folder if missing. */
+/** Writes a file atomically, and creates its folder if needed. */
 export function writeWhole(file: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true })
   const draft = `${file}.${process.pid}.tmp`

@@ -1,6 +1,6 @@
 export const LINES_SHOWN_MAX = 20
 
-/** The most lines of a long value that are shown although both sides have them. */
+/** The maximum number of matching lines shown for a long value. */
 const SAME_SHOWN_MAX = 5
 
 /** The separator between two cells of a row (judge/describe.ts). */
@@ -11,8 +11,8 @@ export type ValueLine = ValueSide['lines'][number]
 export type ValueSide = ReturnType<typeof side>
 
 /**
- * Marks the lines that only one side has, or that are in another place, and the cells in them that differ. Of a long value it
- * shows the first line, which names the columns, then the lines that differ and a few others.
+ * Marks the lines that only one side has or that moved, and the differing cells in them. For a long
+ * value, it keeps the header line, the differing lines and a few others.
  */
 export function sideBySide(reference: string, subject: string) {
   const left = reference.split('\n')
@@ -54,7 +54,10 @@ function lacking(lines: readonly string[], others: readonly string[]): Marks {
   })
 }
 
-/** The n-th of `opposite`, the lines that differ on the other side, is compared with the n-th line that differs here. */
+/**
+ * Builds one side. Its n-th differing line is compared with the n-th line of `opposite`, the other
+ * side's differing lines.
+ */
 function side(texts: readonly string[], marks: Marks, opposite: readonly string[]) {
   let differing = 0
   const lines = texts.map((text, index) => {

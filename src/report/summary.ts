@@ -14,7 +14,7 @@ import { largestGroups } from './waited.js'
 
 export type RunSummary = Readonly<ReturnType<typeof summarize>>
 
-/** Summarises a log. Throws UsageError if it does not begin with `run-started`. */
+/** Summarizes an event log. Throws UsageError if it has no `run-started` event. */
 export function summarize(events: readonly RunEvent[]) {
   const started = of(events, 'run-started')[0]
   if (!started)
@@ -42,7 +42,7 @@ export function summarize(events: readonly RunEvent[]) {
     /** Mismatches that did not become a finding and whose case did not finish. */
     unfollowed: unfollowed(events),
     notRun,
-    /** Cases that agree now although they showed a mismatch when they were recorded. */
+    /** Cases that now agree although they had a mismatch when they were recorded. */
     mended: of(events, 'case-finished').filter((event) => event.mended !== undefined),
     incidents: counted(of(events, 'incident').filter(({ fault }) => !fault)),
     unrepaired: listUnrepaired(of(events, 'incident').flatMap(({ fault }) => fault ?? [])),
@@ -60,10 +60,10 @@ export function summarize(events: readonly RunEvent[]) {
     subject: targetIn(events, 'subject'),
     elapsedMs: events.at(-1)?.t ?? 0,
     finished: finish !== undefined,
-    /** Parts of the time: in which goldeneye's own process has computed, and in which all cores had nothing to do. */
+    /** Fractions of the elapsed time: goldeneye's CPU time, and the machine's idle time. */
     busy: finish?.busy,
     idle: finish?.idle,
-    /** How long those cases took that may run at the same time, added up. */
+    /** The total duration of the cases that may run concurrently. */
     shareableMs: of(events, 'case-finished').reduce(
       (sum, { alone, elapsedMs }) => (alone ? sum : sum + elapsedMs),
       0,
@@ -71,12 +71,12 @@ export function summarize(events: readonly RunEvent[]) {
   }
 }
 
-/** Each process of a run that went on, or that ran on several machines, says the same about its sides. */
+/** Removes duplicate events, which each process of a resumed or sharded run logs again. */
 function unrepeated<T extends RunEvent>(events: readonly T[]): readonly T[] {
   return alike(events).map((same) => same.at(-1) as T)
 }
 
-/** Says how often a process has died or was restarted. */
+/** Merges identical incidents, and counts how often a process died or was restarted. */
 function counted(all: readonly EventOf<'incident'>[]) {
   return alike(all).map((same) => {
     const one = same.at(-1) as EventOf<'incident'>

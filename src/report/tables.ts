@@ -39,7 +39,7 @@ export function workloadTable(summary: RunSummary): ReportTable {
   return { title: 'Workloads', heads: ['workload', ...numbers], rows, numbers }
 }
 
-/** Who was asked what is at fault in a finding, and what each says; undefined where nobody was. */
+/** Builds the table of a finding's attribution runs. Undefined if there were none. */
 export function voteTable({ votes }: FindingSummary): ReportTable | undefined {
   if (votes.length === 0) return undefined
   return {

@@ -33,12 +33,18 @@ export function visible(line: string): string {
     .join('')
 }
 
-/** A text on one line. Spaces stay as they are, because their number may be what differs. */
+/**
+ * Collapses a text to one line. Runs of plain spaces are kept, because their length may be the
+ * difference.
+ */
 export function oneLine(text: string): string {
   return visible(text.trim().replaceAll(/\s+/g, (gap) => (/[^ ]/.test(gap) ? ' ' : gap)))
 }
 
-/** Shows the tabs and line ends that `oneLine` must not turn into spaces: those in strings, and the one that ends a comment. */
+/**
+ * Escapes the whitespace that `oneLine` must not collapse: tabs and line breaks in strings, and the
+ * line break that ends a comment.
+ */
 export function withVisibleStrings(sql: string): string {
   return sql.replaceAll(/--.*\n?|'[^']*'/g, (part) =>
     part.startsWith("'") ? visible(part) : part.replace('\n', '\\n\n'),

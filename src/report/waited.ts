@@ -1,12 +1,12 @@
 import { CONNECT } from '../model/client.js'
 import type { CountedReason, EventOf, FactsOf } from './events.js'
 
-/** What a group of clients waited for that ran at the same time. */
+/** The wait times of one group of concurrent clients. */
 export type WaitedGroup = FactsOf<'clients-waited'>
 
 export type Wait = WaitedGroup['waits'][number]
 
-/** The group with the most sessions of each case. Where a case was run again, its last run counts. */
+/** Picks each case's group with the most sessions. If a case was rerun, its last run counts. */
 export function largestGroups(
   events: readonly EventOf<'clients-waited'>[],
 ): readonly WaitedGroup[] {

@@ -86,7 +86,10 @@ export function groupText({ id, members }: FindingGroup): string {
 
 type WithFiles = Pick<RunSummary, 'findings' | 'started'>
 
-/** The other replayed files that show the cause of a finding. Each of them differs, although only the first has the finding. */
+/**
+ * Lists the other replayed files with the same bug. The finding itself is attached only to the
+ * first file.
+ */
 function otherFilesOf(
   first: FindingSummary,
   { findings, started }: WithFiles,
@@ -100,7 +103,7 @@ function otherFilesOf(
   return [...groupBy(others, ({ workload }) => workload).values()].flatMap((all) => all.slice(0, 1))
 }
 
-/** The findings, each once for every file that shows its cause, so that no such file looks clean in CI. */
+/** Repeats each finding for every file with the same bug, so that none of these files looks clean in CI. */
 export function inEachFile(summary: WithFiles): readonly FindingSummary[] {
   const further = summary.findings.flatMap((one) =>
     otherFilesOf(one, summary).map((place) => ({
@@ -110,7 +113,7 @@ export function inEachFile(summary: WithFiles): readonly FindingSummary[] {
       ...place,
     })),
   )
-  // GitHub shows only the first ten, which should be different ones.
+  // Distinct findings go first, because GitHub shows only ten annotations.
   return [...summary.findings, ...further]
 }
 
@@ -130,7 +133,10 @@ export function nextText(
   return isElsewhere ? `${next} --out ${shellWord(out)}` : next
 }
 
-/** A lost commit must not go unsaid because a wrong count has the same cause and was seen first. One line for each such cause. */
+/**
+ * Returns a line for each finding with a more severe duplicate, so that a wrong count cannot hide a
+ * lost commit.
+ */
 export function graverTexts(
   findings: readonly FindingSummary[],
   causes = findings,
@@ -145,7 +151,10 @@ export function graverTexts(
   })
 }
 
-/** Examples: `confirmed 5/5`, `flaky 3/5`, `unconfirmed 0/5`, or what was seen if it could not be run again. */
+/**
+ * Examples: `confirmed 5/5`, `flaky 3/5`, `unconfirmed 0/5`, or what was observed if it could not
+ * be rerun.
+ */
 export function statusText(finding: FindingSummary): string {
   const { status, confirmed, observed } = finding
   if (observed !== undefined && finding.blame !== 'upstream')
@@ -154,13 +163,19 @@ export function statusText(finding: FindingSummary): string {
   return elsewhereText(finding) ?? seen
 }
 
-/** From which the case can be generated again, such as `typed-mutations #1817`; of a file the line, such as `shop.log:17`. */
+/**
+ * Identifies a generated case, such as `typed-mutations #1817`, or a line of a file, such as
+ * `shop.log:17`.
+ */
 export function whereText({ workload, index, line, file = workload }: Occurrence): string {
   if (line !== undefined) return `${visible(file)}:${line}`
   return `${visible(workload)} #${index}`
 }
 
-/** Where a reader opens a finding: the line of the file that was replayed, or its smallest case in the folder of the run. */
+/**
+ * Returns the location to link a finding to: the line in the replayed file, or its minimal case in
+ * the run's folder.
+ */
 export function placeOf(
   {
     id,
@@ -176,7 +191,7 @@ export function placeOf(
   return { file: `${folder}/findings/${id}/case.sql`, line: undefined }
 }
 
-/** How a statement is sent, and the values of `$1` and the others, as a comment that follows the statement. */
+/** Formats a statement's protocol mode and parameter values as a trailing SQL comment. */
 export function howSentText(step: Pick<EventStep, 'delivery' | 'params'>): string {
   const text = [step.delivery, step.params].filter(Boolean).join('; ')
   return text && ` /* ${clip(visible(text), STATEMENT_LENGTH_MAX).replaceAll('*/', '* /')} */`
@@ -202,7 +217,10 @@ export function reducedText({ reduced, status }: FindingSummary): string | undef
   return `reduced from ${stepsBefore} to ${plural(stepsAfter, 'step')} with ${work}${open}`
 }
 
-/** What the smallest case needs, and what happened without it: `without DELETE FROM t0: both sides agree`. */
+/**
+ * Lists the parts that the minimal case needs, with the result of removing each: `without DELETE
+ * FROM t0: both sides agree`.
+ */
 export function matteredTexts({ reduced }: FindingSummary, max: number): readonly string[] {
   return (reduced?.mattered ?? []).slice(0, max).map(({ what, instead }) => `${what}: ${instead}`)
 }
@@ -222,7 +240,10 @@ export function formatEvidence({ subject, claims, unrepaired }: RunSummary): rea
   ]
 }
 
-/** The commands that run a finding's case again: from the run's folder, and from anywhere if it fits into a command. */
+/**
+ * Builds the commands that rerun a finding: one for its case file, and one with a `ge1:` token if
+ * that is short enough.
+ */
 export function replayLines(
   { targetFlags }: Started,
   finding: Pick<FindingSummary, 'id' | 'case'>,
@@ -263,7 +284,10 @@ export function clientLines({ clients }: Pick<CaseTables, 'clients'>): readonly 
   })
 }
 
-/** A note where the two sides run different versions of DuckDB; undefined where they do not, or where one is unknown. */
+/**
+ * Warns if the two sides run different DuckDB versions. Undefined if they match, one is unknown, or
+ * there are no findings.
+ */
 export function versionsText(
   run: Pick<RunSummary, 'reference' | 'subject'> & { readonly findings: readonly unknown[] },
 ): string | undefined {

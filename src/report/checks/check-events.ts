@@ -26,7 +26,7 @@ export const countsSchema = z.object({
   nondeterministic: count,
 })
 
-/** The run's verdict comes from check results, and not from findings. */
+/** Marks a run whose verdict comes from check results rather than from findings. */
 export const checksStarted = z.object({
   type: z.literal('checks-started'),
   mode: z.enum(['check', 'update', 'baseline']),

@@ -12,13 +12,16 @@ export interface BlockOptions {
   readonly color: boolean
 }
 
-/** A line before it is cut to the terminal's width. It is coloured after that, because escape codes have no width. */
+/**
+ * A line before it is clipped to the terminal's width. Color is added afterward, because escape
+ * codes have no width.
+ */
 interface Line {
   readonly text: string
   readonly tone?: TextColour
 }
 
-/** The block that is repainted: is the run making progress, is it useful, has it found anything, what is it doing now? */
+/** Renders the live status block: progress, execution rate, findings and current activity. */
 export function liveBlock(state: LiveState, options: BlockOptions): readonly string[] {
   const paint = painter(options.color)
   const lines: readonly Line[] = [

@@ -54,7 +54,7 @@ export function finalSummary(summary: RunSummary, options: FinalOptions): readon
   ]
 }
 
-/** The most remarks below the findings, and the most of one kind. The report has all of them. */
+/** Limits on the remarks printed after the findings, in total and per kind. The report has all of them. */
 const REMARKS_MAX = 8
 const REMARKS_OF_KIND_MAX = 5
 

@@ -21,10 +21,16 @@ export interface LiveConsoleOptions {
   readonly elapsedMs: () => number
 }
 
-/** On a terminal, a block that is repainted below the findings; elsewhere a line for each event. It has to be stopped. */
+/**
+ * Shows a run's progress: a repainted status block on a terminal, or one line per event otherwise.
+ * Call `stop` when done.
+ */
 export class LiveConsole {
   readonly #state = new LiveState()
-  /** The summaries of the mismatches that were printed. One wrong command tag would print dozens of equal lines. */
+  /**
+   * The mismatch summaries printed so far. Otherwise one wrong command tag would print dozens of
+   * identical lines.
+   */
   readonly #seen = new Set<string>()
   #story: RunEvent[] = []
   #painted = 0

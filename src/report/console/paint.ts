@@ -1,6 +1,6 @@
 import { styleText } from 'node:util'
 
-/** Colour-blind readers can tell blue, amber and magenta apart. */
+/** Color-blind readers can tell blue, amber and magenta apart. */
 const STYLES = {
   ok: 'blue',
   info: 'yellow',

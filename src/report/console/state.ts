@@ -16,11 +16,11 @@ export class LiveState {
   inconclusive = 0
   incidents = 0
   within: string | undefined
-  /** The status of each finding, by fingerprint. One that is `observed` counts although it could not be run again. */
+  /** The status of each finding, by id. An `observed` finding counts even though it could not be rerun. */
   readonly findings = new Map<string, EventOf<'finding-closed'>['status'] | 'observed'>()
   readonly known = new Set<string>()
   readonly open = new Map<string, EventOf<'finding-opened'>>()
-  /** By workload: the index of the last finished case. */
+  /** The index of each workload's last finished case. */
   readonly current = new Map<string, number>()
 
   add(event: RunEvent): void {

@@ -6,7 +6,10 @@ const COLUMNS_DEFAULT = 100
 const COLUMNS_MIN = 40
 const COLUMNS_MAX = 160
 
-/** GOLDENEYE_FORCE_TTY=100x30 draws as on a terminal of that size. NO_COLOR and FORCE_COLOR turn colour off and on. */
+/**
+ * Detects the terminal. GOLDENEYE_FORCE_TTY=100x30 simulates one of that size; NO_COLOR and
+ * FORCE_COLOR override color.
+ */
 export function terminalOf(
   { isTTY = false, columns = COLUMNS_DEFAULT }: Partial<Pick<WriteStream, 'isTTY' | 'columns'>>,
   { GOLDENEYE_FORCE_TTY = '', NO_COLOR, FORCE_COLOR }: NodeJS.ProcessEnv,

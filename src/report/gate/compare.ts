@@ -6,13 +6,13 @@ import { verdictText } from './verdicts.js'
 
 export interface GateChanges {
   readonly worse: readonly string[]
-  /** What is only another way to answer. */
+  /** Changes in results that are not regressions. */
   readonly other: readonly string[]
 }
 
 const CASES_NAMED = 5
 
-/** What has changed since an earlier gate, as far as both have run the same. */
+/** Compares a gate with an earlier one, for the groups and cases that both ran. */
 export function changesSince(before: GateRecord, after: GateRecord): GateChanges {
   const pairs = before.groups.map((was) => ({
     was,
@@ -55,7 +55,7 @@ function idsOf({ id, alsoAs = [] }: GateRun['findings'][number]): readonly strin
   return [id, ...alsoAs]
 }
 
-/** Counts and durations differ each time. */
+/** Masks numbers, because counts and durations vary between runs. */
 function withoutNumbers(text: string): string {
   return text.replaceAll(/\d+/g, 'n')
 }
@@ -63,7 +63,7 @@ function withoutNumbers(text: string): string {
 type Cases = GateRun['cases']
 type CasePair = readonly [was: Cases[number], now: Cases[number]]
 
-/** The cases that both have run, by seed, name and plan. */
+/** Pairs the cases that both gates ran, matching by seed, name and plan. */
 function sameCases(old: readonly GateRun[], recent: readonly GateRun[]): readonly CasePair[] {
   const key = (run: GateRun, { name, plan }: Cases[number]) => `${run.seed} ${name} ${plan}`
   const before = new Map(old.flatMap((run) => run.cases.map((one) => [key(run, one), one])))

@@ -13,7 +13,7 @@ export interface Since extends GateChanges {
   readonly file: string
 }
 
-/** The page of a gate. It stands beside the folders of its runs. */
+/** Renders a gate's HTML page, which is written next to the folders of its runs. */
 export function gatePage(gate: GateRecord, exitCode: number, since?: Since): string {
   const runs = gate.groups.flatMap(({ commands }) => commands.flatMap(({ run }) => run ?? []))
   const sides = (side: 'reference' | 'subject') => [

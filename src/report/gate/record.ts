@@ -26,9 +26,9 @@ const caseSchema = z.object({
   states: texts.default([]),
 })
 
-/** What the event log of a run says for a gate. */
+/** A gate's summary of one run's event log. */
 const runSchema = z.object({
-  /** Beside this file. */
+  /** The run's folder, relative to gate.json. */
   folder: z.string(),
   seed: z.string(),
   reference: factsSchema.optional(),
@@ -37,15 +37,15 @@ const runSchema = z.object({
   executedOnBoth: count,
   clientStatements: count,
   faults: count,
-  /** Those that count. `alsoAs`: by what else the next gate knows one. */
+  /** The findings that fail the run. `alsoAs` lists aliases by which a later gate may know a finding. */
   findings: z
     .array(z.object({ id: z.string(), title: z.string(), alsoAs: texts.optional() }))
     .readonly(),
-  /** What the endpoint refuses, and cases and oracles that could not be used. */
+  /** Unsupported features, and cases and oracles that could not be used. */
   refused: texts,
-  /** What else nobody knows: lost targets, mismatches that were not followed up, accepted differences. */
+  /** Unresolved issues: lost targets, untriaged mismatches and known differences. */
   open: texts,
-  /** Of all cases together: equal where everything was the same. */
+  /** Digests over all cases. They are equal if two runs behaved identically. */
   hashes: z.object({ plans: z.string(), answers: z.string(), states: z.string() }),
   /** The cases after which the nodes of the subject held different data. */
   unequalNodes: texts,
@@ -53,12 +53,12 @@ const runSchema = z.object({
 })
 
 const commandSchema = z.object({
-  /** As it can be typed again, with its targets and its seed. */
+  /** The command line that repeats it, with targets and seed. */
   again: z.string(),
   exitCode: count,
   elapsedMs: count,
   conclusion: z.string(),
-  /** Missing where a command writes no reports. */
+  /** Missing if the command writes no reports. */
   run: runSchema.optional(),
 })
 
@@ -68,7 +68,7 @@ const gateSchema = z.object({
   platform: z.string(),
   startedAt: z.string(),
   elapsedMs: count,
-  /** What the commands of the targets have printed. */
+  /** The output of each target's image command. */
   images: z.record(z.string(), z.string()),
   groups: z
     .array(z.object({ name: z.string(), exitCode: count, commands: z.array(commandSchema) }))
@@ -84,7 +84,7 @@ export function gateRecord(facts: Omit<GateRecord, 'schema'>): GateRecord {
   return { schema: SCHEMA, ...facts }
 }
 
-/** Throws UsageError where a file is no record of a gate. */
+/** Reads a gate.json. Throws UsageError if the file is not a gate record. */
 export function readGate(file: string): GateRecord {
   try {
     return gateSchema.parse(JSON.parse(readTextFile(file)))
@@ -103,7 +103,7 @@ const OPEN = [
   ...['Lost', 'Mismatches that were not followed up', 'Inconclusive', 'Known differences'],
 ]
 
-/** Reads it from the event log of a run alone. `name`: that of its folder. */
+/** Builds a run's gate summary from its event log. `name` is the name of its folder. */
 export function gateRun(folder: string, name: string) {
   const events = readEvents(`${folder}/${EVENTS_FILE}`)
   const summary = summarize(events)
@@ -147,7 +147,7 @@ export function gateRun(folder: string, name: string) {
 
 const DIGITS = 16
 
-/** Cases that run at the same time may end in another order. */
+/** Sorts before hashing, because concurrent cases may finish in any order. */
 function digestOf(cases: Cases, part: (one: Cases[number]) => string | undefined): string {
   const lines = cases.map((one) => `${one.name} ${part(one) ?? ''}`).sort()
   return shortHash(lines.join('\n'), DIGITS)

@@ -3,10 +3,13 @@ import { type Html, html } from '../html/template.js'
 import { plural } from '../numbers.js'
 import type { GateRecord } from './record.js'
 
-/** From good to bad. A finding says more about the server than that something could not be run. */
+/**
+ * Exit codes from best to worst. A finding ranks last, because it says more about the server than a
+ * failure to run.
+ */
 const FROM_GOOD_TO_BAD = [0, 3, 2, 4, 1]
 
-/** The exit code of several commands together. The worst is that of a signal: then not all were run. */
+/** Combines the exit codes of several commands. A signal ranks worst, because then not all commands ran. */
 export function worstOf(exitCodes: readonly number[]): number {
   const badness = (code: number) => {
     const at = FROM_GOOD_TO_BAD.indexOf(code)

@@ -21,7 +21,7 @@ import {
   withDelivery,
 } from './statement-words.js'
 
-/** The server's own words, without the class that goldeneye has given them. */
+/** Returns the server's message, without the error class that goldeneye added. */
 function messageOf({ message }: StoredError): string {
   return message || 'it has no message'
 }
@@ -57,7 +57,7 @@ export function lostText(finding: Headlined): string {
   const closed = isServerLost(finding.observed) ? 'the server is lost' : 'the connection is closed'
   const error = parseFatalError(stepOf(finding)?.subject)
   if (error) return `${closed}${during(finding)}, after the error: ${messageOf(error)}`
-  // A process may end a moment after the statement that has harmed it.
+  // A process may exit shortly after the statement that crashed it.
   const before = afterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
   const isOwn = stepOf(finding)?.session === OWN_SESSION || statementOf(finding) === LIVENESS_CHECK
   if (isOwn && before) return closed + before
@@ -66,7 +66,10 @@ export function lostText(finding: Headlined): string {
   return afterOwnError(finding) ?? closed + at + (isNamed ? before : '')
 }
 
-/** Where nothing could be run again, an error that only the subject gave at the step before is the better lead. */
+/**
+ * If the server was lost before a rerun, the best lead is an error that only the subject returned
+ * at the previous step.
+ */
 function afterOwnError(finding: Headlined): string | undefined {
   const { mismatch, steps = [], observed } = finding
   const stepIndex = (mismatch.stepIndex ?? 0) - 1
@@ -91,7 +94,7 @@ export function hangText(finding: Headlined): string {
   return `${isUnfinished(subject) ? UNFINISHED : 'no answer comes'}${during(finding)}`
 }
 
-/** Where the reference has stopped at a cancel request, and the subject has ended well or not at all. */
+/** Describes an ignored cancel request: the reference was interrupted, but the subject succeeded or hung. */
 export function notCancelled(finding: Headlined): string | undefined {
   const { mismatch, summary, reference, subject } = finding.mismatch
   const isOn = mismatch === 'hang' || (mismatch === 'outcome' && !parseError(subject))

@@ -35,21 +35,24 @@ import { pgNameOf, wrongValueText } from './value-words.js'
 const HEADLINE_LENGTH_MAX = 200
 const CHANGED_LENGTH_MAX = 30
 
-/** These judge a promise and compare no answers, so their summary says what a client suffers. */
+/**
+ * Oracles that check a guarantee instead of comparing results. Their summary already describes the
+ * effect on clients.
+ */
 const HAVE_OWN_WORDS = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
 
-/** What a headline is made from: the mismatch of the smallest case, its steps, and the other ways in which it showed. */
+/** The input of a headline: the minimal case's mismatch and steps, and the finding's other symptoms. */
 export interface Headlined {
   readonly headline?: string
   readonly oracle?: string
   readonly mismatch: EventMismatch
   readonly steps?: readonly EventStep[]
-  /** The text of the statement, where nothing else is known of the case. */
+  /** The statement's SQL, if the steps of the case are not known. */
   readonly statement?: string
   readonly sighting?: EventOf<'finding-closed'>['sighting']
-  /** `DATE became oid 25`, `INSERT n n became UPDATE n`. */
+  /** Further symptoms: `DATE became oid 25`, `INSERT n n became UPDATE n`. */
   readonly shows?: readonly string[]
-  /** The kinds of the statements that showed it in the same way. */
+  /** The kinds of statement that had the same symptom. */
   readonly seenAt?: readonly string[]
   readonly write?: EventOf<'finding-closed'>['write']
   readonly diagnosis?: string
@@ -60,7 +63,7 @@ export interface Headlined {
   readonly reduced?: { readonly minimal: boolean }
 }
 
-/** One sentence, on one line: what a client sees, and so what is to be mended. */
+/** Builds a one-line sentence that describes the bug as a client sees it. */
 export function headlineOf(asLogged: Headlined): string {
   if (asLogged.headline !== undefined) return visible(asLogged.headline)
   // The summary of `commit-order` names the commit first, which would leave no room for what is wrong.
@@ -105,7 +108,10 @@ function describeDataLoss({ mismatch, sighting }: Headlined): string | undefined
   return `data loss under injected faults (${faults}): ${how}`
 }
 
-/** A smallest case sends its statement as a simple query unless the fault needs another delivery. */
+/**
+ * Names the protocol mode if it matters. A minimal case uses a simple query unless the bug needs a
+ * different mode.
+ */
 function withNeededDelivery(finding: Headlined): string | undefined {
   const isNeeded = finding.reduced?.minimal && withDelivery(stepOf(finding))
   return isNeeded ? `${finding.mismatch.summary},${atStatement(finding)}` : undefined
@@ -117,7 +123,7 @@ function driverOf(finding: Headlined): string | undefined {
   return driver && `in a session like that of the client ${driver}`
 }
 
-/** If standalone DuckDB differs under other settings, the fault is in DuckDB and not in the server. */
+/** If standalone DuckDB differs under other settings, the bug is in DuckDB rather than in the server. */
 function ofEngine({ votes = [] }: Headlined): string | undefined {
   const [settings] = votes
     .filter(({ says }) => says === 'differs')
@@ -131,7 +137,10 @@ function rewriteOf({ rewritten }: Headlined): string {
   return text ? `; the server rewrites the statement to ${text}` : ''
 }
 
-/** Other settings than that of the smallest case may have their effect. The only effect of a failed statement is on its transaction. */
+/**
+ * Refines a "has no effect" diagnosis. It names the setting, since others may work. For a failed
+ * statement, the missing effect is the abort of its transaction.
+ */
 function diagnosisOf({ diagnosis, steps = [], mismatch }: Headlined): string | undefined {
   const { kind, isRepeated } = parseNoEffect(diagnosis) ?? {}
   const meant = steps
@@ -146,21 +155,24 @@ function diagnosisOf({ diagnosis, steps = [], mismatch }: Headlined): string | u
 
 const SETTING = /^SET (?:SESSION |LOCAL |GLOBAL )?(TIME ZONE|\w+)/i
 
-/** `0 rows in place of 1`, without the words for the two sides. */
+/** Formats a row count mismatch without naming the sides: `0 rows in place of 1`. */
 function withCounts(mismatch: AnyMismatch): string {
   const { code, facts } = decodeMismatch(mismatch)
   if (code !== 'wrong-row-count' || facts.actual === undefined) return mismatch.summary
   return `${facts.actual} row${facts.actual === '1' ? '' : 's'} in place of ${facts.expected}`
 }
 
-/** A smallest case has a second session only if the fault needs it, and the last statement alone would mislead. */
+/**
+ * A minimal case has a second session only if the bug needs it, so the last statement alone would
+ * mislead.
+ */
 function sessionsOf({ steps = [], reduced, diagnosis }: Headlined): string | undefined {
   if (diagnosis === DIAGNOSES.sharedConnection) return undefined
   const { size } = new Set(steps.map(({ session }) => session))
   return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
 }
 
-/** Names the write in place of the statement with the mismatch, where that only reads the wrong rows. */
+/** Names the write that left wrong rows, if the statement with the mismatch only reads them. */
 function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefined {
   if (!write || write.stepIndex === mismatch.stepIndex) return undefined
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
@@ -177,7 +189,10 @@ function rowsLeft({ write, steps = [], mismatch }: Headlined): string | undefine
   return `the rows of ${table} are wrong${where}${after}: ${withCounts(write)}`
 }
 
-/** Only the beginning of a batch fits into a headline, so the statements before the first write to this table are left out. */
+/**
+ * Drops the statements before the first write to this table, because only the start of a batch fits
+ * into a headline.
+ */
 function fromFirstOn(table: string, batch: string): string {
   const name = table.slice(table.lastIndexOf('.') + 1)
   const all = splitStatements(batch)
@@ -193,11 +208,11 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
   const line = `${kind}:${name}: `
   const [ours = '', theirs = ''] = [mismatch.reference, mismatch.subject].map((text) => {
     const said = text.split('\n').find((one) => one.startsWith(line))
-    // The digest behind the number of rows tells a reader nothing.
+    // Drop the digest after the row count, which means nothing to a reader.
     return said?.slice(line.length).replace(/^(\d+) rows .*/, (_, n) => plural(Number(n), 'row'))
   })
   const what = `the ${kind} ${/s$/.test(kind) ? 'of ' : ''}${shortName(name)}`
-  // Only in a smallest case is the last step known to matter.
+  // The last step is known to matter only in a minimal case.
   const after = reduced?.minimal ? afterStep(steps.at(-1)) : ''
   const isNodes = mismatch.mismatch === 'nodes'
   const how =
@@ -209,19 +224,22 @@ function endState({ mismatch, steps = [], reduced }: Headlined): string | undefi
     : `the subject ends with a difference in ${what}${after}: ${how}`
 }
 
-/** Long texts are shown from shortly before the place at which they differ. */
+/** Clips two long texts to the region around their first difference. */
 function shortened(ours: string, theirs: string): readonly string[] {
   if (Math.max(ours.length, theirs.length) <= CHANGED_LENGTH_MAX) return [ours, theirs]
   const { left, right } = aroundChange(ours, theirs, CHANGED_LENGTH_MAX)
   return [left, right]
 }
 
-/** Nearly every object of a case is in its own schema. */
+/** Drops the case's own schema, which holds nearly all of its objects. */
 function shortName(name: string): string {
   return withPlainNames(name.replace('${schema}.', ''))
 }
 
-/** Other schemas and databases have the name that their case gave them. Its own schema has another one in each run. */
+/**
+ * Replaces schema and database placeholders with their names. The case's own schema is abbreviated,
+ * as its name varies by run.
+ */
 function withPlainNames(text: string): string {
   return text.replaceAll(/\$\{(?:schema|db):(\w+)\}/g, '$1').replaceAll('${schema}', 'goldeneye_…')
 }
@@ -264,7 +282,7 @@ const WORDS: Readonly<Record<string, Words>> = {
       statementKind(statementOf(finding)) === 'COMMIT'
     )
       return `the command tag is ${said} where a transaction has failed, and clients take it for committed`
-    // One kind of statement may have the wrong tag only with certain words in it.
+    // The tag may be wrong only for some statements of this kind, so show the statement.
     const only = kinds.length === 1 && clip(statementOf(finding), STATEMENT_LENGTH_MAX)
     return `the command tag is ${said} after ${only || listed(kinds.map(withoutNumbers))}`
   },
@@ -273,7 +291,7 @@ const WORDS: Readonly<Record<string, Words>> = {
     if (said === '') return `${finding.mismatch.summary}${atStatement(finding)}`
     if (decodeMismatch(finding.mismatch).code === 'lost-precision')
       return `columns of type ${listed(types)} are described without their precision${withDelivery(stepOf(finding))}`
-    // The smallest case needs the function, so other columns of that type are right.
+    // The minimal case needs the function, so other columns of that type are correct.
     if (finding.sighting?.uses?.length)
       return `a column of type ${listed(types)} is described as ${said}${atStatement(finding)}`
     return `columns of type ${listed(types)} are described as ${said}`
@@ -283,7 +301,10 @@ const WORDS: Readonly<Record<string, Words>> = {
   nodes: endState,
 }
 
-/** Undefined unless the result has one column, and only its NULLs stand at the other end. */
+/**
+ * Describes a single-column result whose only fault is that NULLs sort at the wrong end. Undefined
+ * otherwise.
+ */
 function movedNulls(finding: Headlined): string | undefined {
   const { reference, subject } = finding.mismatch
   const [ours = [], theirs = []] = [reference, subject].map((rows) => rows.split('\n').slice(1))
@@ -293,25 +314,25 @@ function movedNulls(finding: Headlined): string | undefined {
   )
   const isMoved = right && said && right !== said && values(ours) === values(theirs)
   if (!isMoved) return undefined
-  // A server may follow PostgreSQL on purpose. Its developers then know to accept the finding.
+  // A server may follow PostgreSQL on purpose. Say so, so that its developers can mark the finding as known.
   const isAsPostgres = said === 'first' && /\bDESC$/.test(statementOf(finding))
   return `NULLs are sorted ${said}${isAsPostgres ? ', as in PostgreSQL and unlike DuckDB,' : ` in place of ${right}`}`
 }
 
-/** What the subject says always, and what would have been right each time. */
+/** Returns the wrong tag or type that the subject reports, and the distinct expected ones. */
 function changesOf({ sighting, shows = [] }: Headlined): readonly [string, readonly string[]] {
   const first = parseReplacement(sighting?.shows ?? '')
   if (!first) return ['', []]
   const all = [first, ...shows.flatMap((one) => parseReplacement(one) ?? [])]
   const names = all.flatMap(({ actual }) => pgNameOf(actual) ?? [])
   const name = [...new Set(names)].join(' or ') || withoutNumbers(first.actual)
-  // A cause may also show as differences of other kinds.
+  // The same finding may also have symptoms of other kinds.
   const wordOf = (text: string) => text.split(' ', 1)[0]
   const alike = all.filter(({ actual }) => wordOf(actual) === wordOf(first.actual))
   return [name, [...new Set(alike.map(({ expected }) => expected))]]
 }
 
-/** `INSERT n n` is `INSERT`. */
+/** Turns `INSERT n n` into `INSERT`. */
 function withoutNumbers(tag: string): string {
   return tag.replaceAll(/ n\b/g, '')
 }

@@ -9,29 +9,35 @@ import { statementOf } from './statement-words.js'
 const NAMES_MAX = 4
 /** Long statements are clipped, so a sentence is searched only for their first characters. */
 const NAMED_LENGTH = 10
-/** The wrong value comes after its types, and must still fit. */
+/** Limits the type list, so that the wrong value after it still fits. */
 export const TYPES_LENGTH_MAX = 45
 
-/** These kinds name their statement, because only some values of its type may fail. */
+/**
+ * Mismatch kinds in which no value arrives. Their headline names the statement, because only some
+ * values of a type may fail.
+ */
 const OF_UNSENT = ['row-count', 'crash', 'hang', 'outcome']
 
-/** Wrong rows may come from any earlier step, so only these kinds belong to the statement that shows them. */
+/**
+ * Mismatch kinds that the statement itself causes. Wrong rows, by contrast, may come from any
+ * earlier step.
+ */
 const OF_STATEMENT = ['outcome', 'status', 'protocol', 'affected-rows', 'crash', 'hang']
 
-/** How far a cause reaches beyond its smallest case, to stand behind the sentence of its headline; empty where nothing more was seen. */
+/** Builds the headline suffix that lists other affected types or statements. Empty if there are none. */
 export function reachOf(finding: Headlined, sentence: string): string {
   const { mismatch, sighting, status } = finding
-  // What could not be run again takes in all that looks like it, whatever its cause.
+  // An unconfirmed finding absorbs every similar mismatch, whatever its cause.
   if (status === 'unconfirmed' || !sighting) return ''
   if (OF_UNSENT.includes(mismatch.mismatch) && isOfOneValue(sighting)) {
     const types = otherTypes(finding, sighting.types)
-    // The text of the statement names the type of a literal, and not that of a parameter.
+    // The SQL shows the type of a literal, but not of a parameter.
     if (sighting.skeleton === 'SELECT ?')
       return `; with parameters of type ${listed([...sighting.types.map(bare), ...types], TYPES_LENGTH_MAX)}`
     if (types.length > 0) return `; also with values of type ${listed(types, TYPES_LENGTH_MAX)}`
   }
   const text = statementOf(finding)
-  // A sentence without the statement speaks of all statements already.
+  // A headline that names no statement already applies to all statements.
   const isNamed = sentence.includes(text.slice(0, NAMED_LENGTH))
   if (!OF_STATEMENT.includes(mismatch.mismatch) || !isNamed) return ''
   const kinds = finding.seenAt?.filter((kind) => kind !== statementKind(text)) ?? []
@@ -40,7 +46,10 @@ export function reachOf(finding: Headlined, sentence: string): string {
     : ''
 }
 
-/** A list or a struct of a type that fails is left out: it fails because of that type, and would hide the others. */
+/**
+ * Lists the other affected types. Lists and structs of an affected type are omitted, since they
+ * would crowd out the rest.
+ */
 function otherTypes(finding: Headlined, own: readonly string[]): readonly string[] {
   const all = [...new Set([...own, ...typesIn(inItsFormat(finding))])]
   const plain = new Set(all.filter((type) => !NESTED.test(type)).map(bare))
@@ -49,7 +58,7 @@ function otherTypes(finding: Headlined, own: readonly string[]): readonly string
   return varied([...new Set(names)].filter((name) => !own.map(bare).includes(name)))
 }
 
-/** Only a few are shown, so the first of each family comes before TIMESTAMP_S and its like. */
+/** Puts one type of each family before variants such as TIMESTAMP_S, because only a few are shown. */
 function varied(types: readonly string[]): readonly string[] {
   const familyOf = (type: string) => (type.endsWith(']') ? 'LIST' : type.replace(/^TIME.*/, 'TIME'))
   const isFirst = (type: string) => types.find((one) => familyOf(one) === familyOf(type)) === type
@@ -58,7 +67,7 @@ function varied(types: readonly string[]): readonly string[] {
 
 export const NESTED = /\]$|^(?:STRUCT|MAP|UNION)\b/
 
-/** `STRUCT`, `a` and `BIT` of `STRUCT(a BIT)`. */
+/** Splits `STRUCT(a BIT)` into `STRUCT`, `a` and `BIT`. */
 function partsOf(type: string): readonly string[] {
   return type.match(/\w+(?: WITH TIME ZONE)?/g) ?? []
 }
@@ -67,12 +76,15 @@ function bare(type: string): string {
   return visible(type.replace(/^STRUCT(?=\(""\s)/, 'unnamed STRUCT').replace(/\(.*\)/s, ''))
 }
 
-/** The other ways in which a finding showed. One that was seen in another format does not prove what the headline says. */
+/**
+ * Returns the finding's other symptoms in the same wire format. Those in other formats do not
+ * support the headline.
+ */
 export function inItsFormat({ sighting, shows = [] }: Headlined): readonly string[] {
   return shows.map(readWay).flatMap((one) => (one.format === sighting?.format ? one.shows : []))
 }
 
-/** `DATE` of `DATE: rounded`. */
+/** Extracts the types from symptoms: `DATE` from `DATE: rounded`. */
 export function typesIn(shows: readonly string[]): readonly string[] {
   return shows.flatMap((one) => one.split(': ').slice(0, -1))
 }

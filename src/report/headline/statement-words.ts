@@ -10,22 +10,22 @@ import type { Headlined } from './headline.js'
 
 export const STATEMENT_LENGTH_MAX = 70
 
-/** Where it happens, with a space before it; empty where nothing is known of the case. */
+/** Returns a phrase with a leading space that locates the mismatch. Empty if the statement is unknown. */
 export function during(finding: Headlined): string {
-  // A query stands for any statement that fails.
+  // The reduction uses a query as a stand-in for any failing statement, so do not quote it.
   const isAny = ['SELECT', ''].includes(statementKind(statementOf(finding)))
   if (isErrorDue(finding))
     return ` in place of an error${isAny ? withDelivery(stepOf(finding)) : atStatement(finding)}`
   return atStatement(finding)
 }
 
-/** An answer that goldeneye could not read from the reference is no error. */
+/** Whether the reference returned an error. goldeneye's own `not-sent` errors do not count. */
 export function isErrorDue({ mismatch }: Headlined): boolean {
   const error = parseError(mismatch.reference)
   return error !== undefined && error.errorClass !== 'not-sent'
 }
 
-/** The words of a `-- @delivery` line, as the documentation of PostgreSQL has them. */
+/** Phrases for the options of a `-- @delivery` line, in the terms of PostgreSQL's documentation. */
 const DELIVERY_WORDS = wordTable({
   simple: '',
   extended: ' in the extended protocol',
@@ -55,12 +55,16 @@ export function withDelivery(step: Partial<EventStep> | undefined): string {
   return `${DELIVERY_WORDS[kind] ?? ''}${all.length > 0 ? ` with ${all.join(' and ')}` : ''}`
 }
 
-/** At the end of a headline, a smallest statement may fill all that is left. */
+/**
+ * Returns ` at STATEMENT` with its context. With `isAtEnd`, a minimal statement may use the rest of
+ * the headline.
+ */
 export function atStatement(finding: Headlined, isAtEnd = false): string {
   const text = statementOf(finding)
-  // A query that only reads a table shows what has happened before it.
+  // A plain table read only reveals the effect of an earlier statement, so name that one too.
   const isPlain = /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(text) || isRepeated(finding)
-  // So does an error whose smallest case needs a transaction, a setting, an earlier error or a cancel request.
+  // The same holds for an error whose minimal case needs a transaction, a setting, an earlier error
+  // or a cancel request.
   const isLater =
     ['outcome', 'error-class'].includes(finding.mismatch.mismatch) &&
     finding.reduced?.minimal &&
@@ -97,10 +101,10 @@ function neededType(finding: Headlined): string {
 
 const FAILS = ['outcome', 'crash', 'hang']
 
-/** A table with one column that has only a type. */
+/** Matches a table with a single, unconstrained column. */
 const ONE_COLUMN = /^CREATE TABLE [^(]+\(\w+ (\w+(?:\(.*\))?(?: ?\[\d*\])*)\)$/
 
-/** Whether a smallest case needs its statement twice in the same way, as a stale plan or a cache does. */
+/** Whether the minimal case needs to run the same statement twice, as a stale plan or cache would require. */
 function isRepeated({ steps = [], mismatch: { stepIndex = 0 }, reduced }: Headlined): boolean {
   const { text, delivery, session } = steps[stepIndex] ?? {}
   const isSame = (one: EventStep) =>
@@ -110,13 +114,16 @@ function isRepeated({ steps = [], mismatch: { stepIndex = 0 }, reduced }: Headli
 
 const OF_SESSION = /^-- (\w+ session \S+)$/
 
-/** The statement before the mismatch. Where that is the opening of a session, the kinds of all steps but those that create. */
+/**
+ * Describes the step before the mismatch. If that is a session step, lists the kinds of all earlier
+ * steps except CREATE.
+ */
 function historyOf(finding: Headlined): string | undefined {
   const { steps = [], mismatch } = finding
   const before = steps.slice(0, mismatch.stepIndex ?? 0).map(sentText)
   const last = before.at(-1)
   if (isAfterError(finding)) return `a failed ${statementKind(last ?? '')}`
-  // The reduction puts `SELECT 0` in place of a simple query whose text does not matter.
+  // The reducer replaces a simple query whose text does not matter with `SELECT 0`.
   if (last === 'SELECT 0' && !steps[before.length - 1]?.delivery) return 'a simple query'
   if (last === undefined || statementKind(last) === 'SELECT') return undefined
   if (!OF_SESSION.test(last)) return last + withDelivery(steps[before.length - 1])
@@ -132,12 +139,12 @@ export function stepOf({ mismatch, steps = [] }: Headlined): EventStep | undefin
   return steps[mismatch.stepIndex ?? steps.length - 1]
 }
 
-/** Empty where it is not known. */
+/** Returns the SQL of the statement with the mismatch, or an empty string if it is unknown. */
 export function statementOf(finding: Headlined): string {
   return sentText(stepOf(finding) ?? { text: finding.statement ?? '' })
 }
 
-/** A driver sends PostgreSQL's words, whatever the reference is asked in their place. */
+/** Returns the SQL that the subject got. A driver session sends the PostgreSQL form, not the reference's. */
 function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
   const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
   return withVisibleStrings(sent.trim().replace(/^;$/, ''))
@@ -145,7 +152,7 @@ function sentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string 
 
 export function afterStep(step: EventStep | undefined): string {
   const text = step && sentText(step).replace(OF_SESSION, '$1')
-  // The difference follows, and must still fit.
+  // Leave room for the difference that follows.
   const sent = withDelivery(step)
   const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
   const failed = parseError(step?.reference) ? 'a failed ' : ''

@@ -15,7 +15,7 @@ import type { Headlined } from './headline.js'
 import { inItsFormat, listed, NESTED, TYPES_LENGTH_MAX, typesIn } from './reach.js'
 import { atStatement, statementOf, stepOf, withDelivery } from './statement-words.js'
 
-/** How the value was asked for comes after it, and must still fit. */
+/** Limits the sent value, so that the protocol mode after it still fits. */
 const SENT_LENGTH_MAX = 45
 
 const NULL_TEXT = 'the text NULL'
@@ -26,7 +26,7 @@ export function wrongValueText(finding: Headlined): string {
   const summary = cells
     ? `(${cells.expected.join(' | ')}) became (${cells.actual.join(' | ')})`
     : finding.mismatch.summary
-  // A value that is only selected says more than its statement.
+  // If the statement only selects the value, the value says it all.
   const where = /^SELECT \w+::/.test(sighting?.skeleton ?? '')
     ? withDelivery(stepOf(finding))
     : atStatement(finding, true)
@@ -47,14 +47,14 @@ export function wrongValueText(finding: Headlined): string {
   if (isNestedText && /^VARCHAR.*\[\d+\]/.test(sighting.types.join()) && !describedAs(finding))
     return `DuckDB's own text of a ${sighting.types.join()} is passed on, whose elements have no quotes and cannot be read back: ${summary}${where}`
   const manner = mannerOf(finding, { type, how })
-  // The statement comes last, so that a long headline loses its end and not the values.
+  // The statement comes last, so that clipping a long headline keeps the values.
   return (
     unreadableText(finding, cells, names) ??
     `a wrong value of type ${types}${manner}: ${summary}${where}`
   )
 }
 
-/** Either of the two may be the wrong one, so both deliveries are named. */
+/** Names both protocol modes, because either result may be the wrong one. */
 function betweenDeliveries(finding: Headlined): string | undefined {
   const { modes = [], expectedRow, actualRow } = decodeMismatch(finding.mismatch).facts
   if (!expectedRow || !actualRow || modes[0] === modes[1]) return undefined
@@ -72,7 +72,7 @@ function becameFinite({ sighting }: Headlined): boolean {
   )
 }
 
-/** The type of the finding, and the others that are wrong in the same way. */
+/** Lists the finding's type, and the other types with the same symptom. */
 function typeNames(finding: Headlined, { type, how }: ValueSymptom): readonly string[] {
   const { sighting } = finding
   const isAlike = (one: string) => {
@@ -81,31 +81,37 @@ function typeNames(finding: Headlined, { type, how }: ValueSymptom): readonly st
     if (becameFinite(finding)) return parseReplacement(other)?.expected === 'infinity'
     return isUnreadable(how) ? isUnreadable(one) : other === how
   }
-  // Where a whole MAP or STRUCT cannot be read, the type of its first part is there by chance.
+  // If a whole MAP or STRUCT is unreadable, the type of its first member is irrelevant.
   const named = (one: string) =>
     (isUnreadable(how) ? one.replace(/^.* in (?=MAP|STRUCT)/, '') : one).replaceAll(
       ' in LIST',
       '[]',
     )
-  // `shows` has no inner type for a list that is compared as a whole, and takes an array for a list.
+  // `shows` omits the element type of a list that is compared as a whole, and reports an array as a list.
   const only = sighting?.types.length === 1 ? sighting.types.join() : ''
   const isArray = /^\w+\[\d+\]$/.test(only)
   const own = (type === 'LIST' || isArray ? only : '') || named(type)
   const others = typesIn(inItsFormat(finding).filter(isAlike))
     .filter((one) => one !== type && !(isArray && one.endsWith(' in LIST')))
     .map(named)
-  // Only a few are shown, and plain types say more than lists of them.
+  // Only a few types are shown, so plain types go before nested ones.
   return [...new Set([own, ...others.filter((one) => !NESTED.test(one)), ...others])]
 }
 
-/** In parentheses. It is left out where the cause makes values of this type wrong in no particular way, too. */
+/**
+ * Returns the symptom in parentheses. Omitted if the same type also has wrong values without a
+ * specific pattern.
+ */
 function mannerOf(finding: Headlined, { type, how }: ValueSymptom): string {
   const others = inItsFormat(finding).flatMap((one) => parseValueSymptom(one) ?? [])
   const isVague = [{ type, how }, ...others].some((one) => one.type === type && isUnspecific(one))
   return isVague || isUnreadable(how) ? '' : ` (${how})`
 }
 
-/** For one cell whose text is no value: `(true) became (not BOOLEAN (psycopg reads False): true)`. */
+/**
+ * Describes a single cell that cannot be parsed as its type: `(true) became (not BOOLEAN (psycopg
+ * reads False): true)`.
+ */
 function unreadableText(
   finding: Headlined,
   cells: WrongCells | undefined,
@@ -127,12 +133,12 @@ function unreadableText(
     return `a wrong value of type ${types} (${FAULTS.finiteInfinity}): ${sent}`
   if (reads?.startsWith('oid '))
     return `${these} not in the binary format of the described OID: as ${pgNameOf(reads) ?? reads}, ${sent}`
-  // Only where a client was seen to misread such a text is that claimed.
+  // Claim that clients misread the text only if a client is known to do so.
   const said = text === right ? `${text} is not PostgreSQL's spelling${needs}` : sent
   if (reads) return `clients misread values of type ${types}: ${said} (${reads})`
-  // If no literal shows it, the engine has computed the text: 1 // 2 gives 0.5.
+  // If no literal reproduces it, the engine computed the wrong value: 1 // 2 gives 0.5.
   const isComputed = reduced?.minimal && sighting.uses?.length && !isOfOneValue(sighting)
-  // An ENUM has no format: a text that is none of its labels is another value.
+  // An ENUM has no text format, so a text that is not one of its labels is a wrong value.
   if (isComputed || parseValueSymptom(sighting.shows)?.type === 'ENUM')
     return `a wrong value of type ${types}: ${sent}`
   const other = describedAs(finding)
@@ -145,7 +151,7 @@ function unreadableText(
 /** PostgreSQL has no text format for these types, so a headline must not ask for one. */
 const ONLY_IN_DUCKDB = /^(?:MAP|UNION)\(|\[\d+\]/
 
-/** The type that the server takes this one for. Its text may then be right for that type. */
+/** Returns the type that the server reports instead. The text may be valid for that type. */
 function describedAs(finding: Headlined): string | undefined {
   const { sighting, shows = [] } = finding
   // goldeneye accepts any OID for a type that only DuckDB has, so `shows` cannot have this one.
@@ -178,7 +184,10 @@ function wrongCellsOf({ mismatch, reduced }: Headlined): WrongCells | undefined 
   }
 }
 
-/** PostgreSQL's name for the type in `oid 25`, or in `oid 25 modifier 0` from a server that sends no modifiers. */
+/**
+ * Returns PostgreSQL's type name for `oid 25`, or for `oid 25 modifier 0` from a server that sends
+ * no modifiers.
+ */
 export function pgNameOf(said = ''): string | undefined {
   return nameOfOid(Number(/^oid (\d+)(?: modifier 0)?$/.exec(said)?.[1]))
 }

@@ -4,10 +4,13 @@ import { seenKnown } from '../known.js'
 import type { RunSummary } from '../summary.js'
 import { titleOf } from '../words.js'
 
-/** What the page over many runs needs of one: their logs do not fit into memory together. */
+/**
+ * The part of a run's summary that the history page needs. The full logs of many runs would not fit
+ * in memory.
+ */
 export type PastRun = Readonly<ReturnType<typeof pastRun>>
 
-/** In the header of a case file: its id, and the names of its answers. */
+/** Matches the finding id and the result digests in the header of a case file. */
 const NAMES = /(?<=^-- finding: )\S+|(?<=^-- answers: .*)\w+/gm
 
 export function pastRun(summary: RunSummary, link: string) {
@@ -15,17 +18,17 @@ export function pastRun(summary: RunSummary, link: string) {
   const { startedAt, seed, tool, name } = started
   return {
     ...{ link, name, startedAt, seed, tool, verdict, elapsedMs },
-    /** Runs on one subject are compared with each other. */
+    /** Only runs on the same subject are compared. */
     subject: subject?.name ?? 'not reached',
     versions: [reference?.version ?? 'none', subject?.version ?? ''],
-    /** Whether what it has not seen says anything. */
+    /** Whether the run was complete and conclusive, so that the absence of a finding is meaningful. */
     isWhole: finished && (verdict === 'agree' || verdict === 'findings'),
     cases: totals.cases - questionsIn(summary.workloads),
     statements: totals.statements + totals.clientStatements,
     reached: totals.features,
-    /** How many cases each has had. */
+    /** The number of cases per workload. */
     workloads: new Map(summary.workloads.map(({ workload, cases }) => [workload, cases])),
-    /** The names of findings that it shows and that do not count. */
+    /** Ids and digests of findings that occurred but do not fail the run. */
     accepted: [
       ...summary.findings.filter(elsewhereText).map(({ id }) => id),
       ...seenKnown(summary.known).flatMap((one) => one.case?.match(NAMES) ?? []),

@@ -1,19 +1,20 @@
 import type { PastRun } from './past-run.js'
 
-/** What a run says about a finding. `unsaid`: it could not have shown it. */
+/** A finding's status in one run. `unsaid` means that the run could not have found it. */
 export type Sight = 'seen' | 'flaky' | 'accepted' | 'unseen' | 'unsaid'
 
 /**
- * What became of a finding. Only a run with the seed of one that showed it proves that it is gone: others have other cases.
+ * A finding's status across runs. It is `gone` only after a run with a seed that found it before,
+ * since other seeds generate other cases.
  */
 type Trend = 'new' | 'flaky' | 'old' | 'accepted' | 'not seen' | 'gone'
 
-/** In the order in which somebody wants to read them. */
+/** In display order, most interesting first. */
 export const TRENDS: readonly Trend[] = ['new', 'flaky', 'old', 'accepted', 'not seen', 'gone']
 
 export type FindingTrend = ReturnType<typeof trendOf>
 
-/** What became of each finding in runs on one subject, the oldest first. */
+/** Computes each finding's trend. The runs must be on one subject, oldest first. */
 export function trendsIn(runs: readonly PastRun[]): readonly FindingTrend[] {
   const latest = new Map(runs.flatMap(({ findings }) => findings.map((one) => [one.id, one])))
   return [...latest.values()]
@@ -33,7 +34,7 @@ function trendOf({ id, title }: { id: string; title: string }, runs: readonly Pa
     const finding = foundIn(run)
     if (finding) return finding.isFlaky ? 'flaky' : 'seen'
     if (run.accepted.some((name) => names.has(name))) return 'accepted'
-    // With the same seed, a shorter run may have ended before all cases that show it.
+    // A shorter run with the same seed may have ended before any case that reproduces it.
     const own = cases.filter(({ seed }) => seed === run.seed)
     const couldShow =
       own.length > 0

@@ -29,7 +29,10 @@ export interface HtmlPageFrame {
   readonly content: HtmlFragment
 }
 
-/** A whole page. It loads nothing from the network and is readable without style and script. */
+/**
+ * Renders a complete page. It loads nothing from the network and is readable without its style and
+ * script.
+ */
 export function framed(frame: HtmlPageFrame): string {
   const { tone, glyph } = LOOKS[frame.verdict]
   return html`<!doctype html>
@@ -50,7 +53,7 @@ ${frame.content}
 `.text
 }
 
-/** Allows only this page's style and script, by their hashes: a value that escaped into the page as HTML could not run. */
+/** Allows only this page's own style and script, by hash, so that injected HTML cannot run. */
 function contentPolicy(): string {
   const allow = (text: string) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
   const sources = `style-src ${allow(STYLE)}; script-src ${allow(SCRIPT)}; img-src data:`

@@ -12,10 +12,10 @@ import { card, section, seen, table } from './parts.js'
 import { type Html, html } from './template.js'
 import { chart, leftLabel, levelLine, timeScale } from './waits/axes.js'
 
-/** Older ones are in the table of runs. */
+/** Older runs appear only in the table of runs. */
 const RUNS_DRAWN_MAX = 30
 
-/** One page over the runs of a folder, the oldest first. */
+/** Renders the history page for a folder's runs, which must be sorted oldest first. */
 export function historyPage(runs: readonly PastRun[]): string {
   const series = [...groupBy(runs, ({ subject }) => subject)]
   const last = runs.at(-1)

@@ -7,7 +7,10 @@ import { Html, type HtmlFragment, html } from './template.js'
 
 const LINE_LENGTH_MAX = 400
 
-/** One line with invisible characters as escapes, marked so that they differ from the same text typed out. */
+/**
+ * Renders one line with invisible characters as escapes, highlighted to distinguish them from
+ * literal backslashes.
+ */
 export function seen(line: string, lengthMax = LINE_LENGTH_MAX): Html {
   const parts = visibleParts(clip(line, lengthMax))
   const shown = parts.map(({ text, escaped }) => {
@@ -16,7 +19,7 @@ export function seen(line: string, lengthMax = LINE_LENGTH_MAX): Html {
   return html`${shown}`
 }
 
-/** The lines of a value. A cell that differs is coloured, and its line ends in `◀`. */
+/** Renders a value's lines. A differing cell is highlighted, and its line ends in `◀`. */
 function valueBlock({ lines, hidden }: ValueSide): Html {
   const rest = hidden > 0 && html`<span class="soft">… ${formatCount(hidden)} more lines</span>`
   return html`<pre class="value">${lines.map(valueLine)}${rest}</pre>`
@@ -85,7 +88,7 @@ export function list(lines: readonly string[]): Html {
   return html`<ul>${lines.map((line) => html`<li>${linked(line)}</li>\n`)}</ul>`
 }
 
-/** A sentence in which the id of a finding leads to it, but not as a part of a path. */
+/** Renders a sentence with finding ids as links, except inside paths. */
 function linked(line: string): Html {
   const { text } = seen(line, Number.POSITIVE_INFINITY)
   return new Html(text.replaceAll(/(?<![\w/])GE-[0-9a-f]{8}\b(?!\/)/g, '<a href="#$&">$&</a>'))

@@ -1,4 +1,7 @@
-/** No meaning depends on colour alone. Wide content scrolls in its own box, not with the page. */
+/**
+ * The stylesheet. No meaning depends on color alone. Wide content scrolls in its own box, not with
+ * the page.
+ */
 export const STYLE = `
 :root {
   color-scheme: light dark;

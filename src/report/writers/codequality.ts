@@ -2,7 +2,10 @@ import { elsewhereText, withCause } from '../findings.js'
 import type { RunSummary } from '../summary.js'
 import { placeOf, titleOf } from '../words.js'
 
-/** GitLab's form of a code quality report. It compares two by the fingerprints, so ids say what is new in a merge request. */
+/**
+ * Writes a GitLab code quality report. GitLab compares fingerprints, so finding ids show what is
+ * new in a merge request.
+ */
 export function codeQuality(summary: RunSummary, folder: string): string {
   const failing = new Set(withCause(summary.findings))
   const issues = summary.findings.map((finding) => {

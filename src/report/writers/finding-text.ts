@@ -23,7 +23,7 @@ export function findingText(finding: FindingSummary, summary: RunSummary): reado
   ]
 }
 
-/** What is right and what the subject answered. Without a reference, an oracle says what is right. */
+/** Formats the expected and actual results. Without a reference, the expected result comes from an oracle. */
 export function answerLines(
   { mismatch, subjectAlone, blame }: FindingSummary,
   summary: RunSummary,
@@ -52,7 +52,7 @@ function valueLines({ lines, hidden }: ValueSide): readonly string[] {
   return hidden > 0 ? [...shown, `    … ${hidden} more lines`] : shown
 }
 
-/** The statements of the smallest case up to the one that shows it, as one would type them. */
+/** Returns the minimal case's statements up to the mismatch, as runnable SQL. */
 export function statementsOf({ steps, mismatch, case: whole }: FindingSummary): readonly string[] {
   if (steps.length === 0) return whole.split('\n').slice(0, STEPS_SHOWN_MAX)
   const end = mismatch.stepIndex === undefined ? steps.length : mismatch.stepIndex + 1

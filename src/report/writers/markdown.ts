@@ -27,7 +27,10 @@ const CASE_LENGTH_MAX = 20_000
 
 const CUT = '\n\n*The rest does not fit here; index.html and findings/ have it all.*\n'
 
-/** Begins with what a reader of a red job looks for: each finding with its SQL, and both answers. */
+/**
+ * Renders summary.md. It starts with what the reader of a failed job needs: each finding with its
+ * SQL and both results.
+ */
 export function summaryMarkdown(summary: RunSummary, folder: string): string {
   const { started } = summary
   const counted = summary.findings.filter(isCounted)
@@ -64,7 +67,7 @@ export function summaryMarkdown(summary: RunSummary, folder: string): string {
   return cut(`${text}\n`)
 }
 
-/** Findings that do not make the run fail. Those that another one explains are named with it. */
+/** Lists the findings that do not fail the run. Duplicates are listed with their group instead. */
 function uncounted({ findings }: RunSummary): readonly Remarks[] {
   const lines = findings
     .filter((finding) => !isCounted(finding) && finding.cause === undefined)
@@ -72,7 +75,7 @@ function uncounted({ findings }: RunSummary): readonly Remarks[] {
   return lines.length > 0 ? [{ title: 'Not counted', lines }] : []
 }
 
-/** The text of an issue. Without `folder`, the command works from anywhere. */
+/** Renders a finding as the body of an issue. Without `folder`, the replay command works from anywhere. */
 export function findingMarkdown(
   finding: FindingSummary,
   summary: RunSummary,
@@ -114,7 +117,10 @@ function plain(text: string): string {
   return visible(text.replace(/\s+/g, ' ').trim()).replace(/[\\`*_[\]<>|#~&@]/g, '\\$&')
 }
 
-/** A code block whose fence is longer than any run of backticks in the text. With a raw control character, tools take the file for binary. */
+/**
+ * Builds a code block with a fence longer than any backtick run in the text. Control characters are
+ * escaped, or tools would treat the file as binary.
+ */
 function fence(text: string, language: string): string {
   const runs = (text.match(/`+/g) ?? []).map((run) => run.length)
   const ticks = '`'.repeat(Math.max(3, ...runs.map((length) => length + 1)))

@@ -5,7 +5,7 @@ import { type Html, html } from '../template.js'
 import { chart, leftLabel, RIGHT_EDGE, type Scale, timeAxis, timeScale } from '../waits/axes.js'
 import { type Lane, nodeLanes, type Stretch, sessionLanes } from './lanes.js'
 
-/** In the order in which they are drawn: what is rare stands above what is not. They also differ in their height. */
+/** Bar styles in drawing order, so that rare states are on top. They differ in height as well as in color. */
 export const LOOKS = {
   up: { name: 'node is up', colour: '#98A1AD', height: 3 },
   leads: { name: 'node leads', colour: '#1F9E84', height: 9 },
@@ -15,7 +15,7 @@ export const LOOKS = {
   unknown: { name: 'without an answer', colour: '#DB2F86', height: 14 },
 } as const satisfies Record<Stretch['kind'], unknown>
 
-/** Such a lane has room for words. Many sessions share a height, so that all fit on a screen. */
+/** A lane of this height has room for labels. With many sessions, lanes shrink to fit on a screen. */
 const LANE_HEIGHT = 28
 const SESSIONS_HEIGHT_MAX = 600
 const LABEL_HEIGHT = 14
@@ -26,7 +26,10 @@ const ROW_HEIGHT = 16
 const LETTER_WIDTH = 6.5
 const NAME_LENGTH_MAX = 9
 
-/** Lanes over time: the nodes, then the sessions that write. The faults are lines across all of them. */
+/**
+ * Draws a timeline with a lane per node and per writing session. Faults are vertical lines across
+ * all lanes.
+ */
 export function faultChart(one: CaseFaults): Html {
   const { faults, elapsedMs } = one
   const [nodes, sessions] = [nodeLanes(one), sessionLanes(one)]
@@ -81,7 +84,7 @@ interface BarPlace extends Omit<LanePlace, 'top'> {
   readonly y: number
 }
 
-/** One path for all bars of a kind. While a node has a fault, it is not up, so that bar is covered. */
+/** Draws one path per kind of bar. A `down` bar first erases the `up` bar beneath it. */
 function bars(stretches: readonly Stretch[], { y, x, laneHeight }: BarPlace): readonly Html[] {
   return Object.entries(LOOKS).flatMap(([kind, { colour, height }]) => {
     const own = stretches.filter((one) => one.kind === kind)
@@ -95,7 +98,7 @@ function bars(stretches: readonly Stretch[], { y, x, laneHeight }: BarPlace): re
   })
 }
 
-/** A word where it changes, if there is room for it. */
+/** Places a label wherever the text changes and there is room. */
 function words(stretches: readonly Stretch[], x: Scale) {
   const shown: { readonly text: string; readonly at: number }[] = []
   for (const { word, fromMs } of stretches.toSorted((a, b) => a.fromMs - b.fromMs)) {
@@ -108,7 +111,7 @@ function words(stretches: readonly Stretch[], x: Scale) {
   return shown
 }
 
-/** The faults with a row for each text, so that none covers another. */
+/** Assigns each fault label to a row, so that labels do not overlap. */
 function marksOf(faults: readonly Fault[], elapsedMs: number) {
   const ends: number[] = []
   return faults.map((fault) => {

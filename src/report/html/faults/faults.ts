@@ -4,7 +4,7 @@ import { card, section, seen, table } from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
 import { faultChart, LOOKS } from './fault-chart.js'
 
-/** The most cases with a picture. */
+/** The maximum number of cases that get a chart. */
 const CHARTS_MAX = 5
 
 export function faults({ faults: cases }: RunSummary): HtmlFragment {

@@ -4,12 +4,12 @@ import { sum } from '../../case-tables.js'
 import { type CaseFaults, isHarm, leadersOf } from '../../faults.js'
 import { formatCount } from '../../numbers.js'
 
-/** What a node or a session did for a while. */
+/** A period in which a node or session was in one state. */
 export interface Stretch {
   readonly kind: 'leads' | 'up' | 'down' | 'acknowledged' | 'refused' | 'unknown'
   readonly fromMs: number
   readonly toMs: number
-  /** Stands at its beginning, unless it is what the last one said. */
+  /** The label at its start. It is omitted if it repeats the previous label. */
   readonly word: string
 }
 
@@ -35,7 +35,7 @@ export function nodeLanes(one: CaseFaults): readonly Lane[] {
   })
 }
 
-/** From each fault of a node until the next one, or until it is undone. */
+/** Lists a node's downtime: from each fault until the next one, or until it is undone. */
 function downIn({ faults, elapsedMs }: CaseFaults, name: string): readonly Stretch[] {
   const own = faults.filter(({ node, action }) => node === name || action === 'repair')
   return own.flatMap((fault, at) => {
@@ -56,7 +56,7 @@ function upIn(one: CaseFaults, name: string): readonly Stretch[] {
   ]
 }
 
-/** The word of a stretch is the node to which the session writes. */
+/** Builds a lane per session. Each segment is labeled with the node that the session writes to. */
 export function sessionLanes({ sessions }: CaseFaults): readonly Lane[] {
   const sorted = sessions.toSorted((a, b) => byName(a.session, b.session))
   return sorted.map(({ session: name, writes }) => ({

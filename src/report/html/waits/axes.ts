@@ -1,7 +1,7 @@
 import { formatDuration } from '../../numbers.js'
 import { type Html, html } from '../template.js'
 
-/** All charts of a case have the same width and the same time axis, so that they can be read one above the other. */
+/** All charts of a case share a width and a time axis, so that they line up when stacked. */
 const WIDTH = 1000
 const LEFT = 62
 const RIGHT = 12
@@ -10,7 +10,10 @@ export const RIGHT_EDGE = WIDTH - RIGHT
 const ABOVE = 8
 const BELOW = 20
 
-/** A position for a moment, in whole units, so that a chart with thousands of waits stays small. */
+/**
+ * Maps a value to a coordinate. It rounds to integers, so that a chart with thousands of waits
+ * stays small.
+ */
 export type Scale = (value: number) => number
 
 export function timeScale(elapsedMs: number): Scale {
@@ -23,7 +26,7 @@ const STEPS_MS = [
 ]
 const TICKS_MAX = 12
 
-/** Lines at round times over the whole height, with the time below. */
+/** Draws labeled vertical grid lines at round times. */
 export function timeAxis(elapsedMs: number, height: number): Html {
   const x = timeScale(elapsedMs)
   const step = STEPS_MS.find((ms) => elapsedMs / ms <= TICKS_MAX) ?? elapsedMs / TICKS_MAX
@@ -42,7 +45,7 @@ export function levelLine(y: number): Html {
   return html`<path class="grid" d="M${LEFT} ${y}H${RIGHT_EDGE}"/>`
 }
 
-/** A chart that a screen reader reads as one picture. It scrolls in its own box where the page is narrow. */
+/** Wraps a chart as one image for screen readers. On a narrow page it scrolls in its own box. */
 export function chart(label: string, height: number, content: Html): Html {
   const box = `0 ${-ABOVE} ${WIDTH} ${ABOVE + height + BELOW}`
   return html`<div class="scroll"><svg class="chart" viewBox="${box}"

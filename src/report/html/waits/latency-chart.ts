@@ -5,13 +5,13 @@ import { chart, leftLabel, levelLine, type Scale, timeAxis, timeScale } from './
 import type { WaitKind } from './waits.js'
 
 const HEIGHT = 240
-/** Shorter waits stand at the bottom. */
+/** Shorter waits are drawn at the bottom of the logarithmic scale. */
 const MS_MIN = 1
 
-/** The lines through the dots: this share of the waits that began about then was not longer. */
+/** The percentiles that are drawn as lines, computed per time window. */
 const SHARES = [0.5, 0.9] as const
 const WINDOWS_MAX = 40
-/** A share of fewer waits says nothing. On average there are several times as many in a window. */
+/** A percentile of fewer waits is meaningless. An average window has several times as many. */
 const WINDOW_WAITS_MIN = 5
 const WINDOW_WAITS = 4 * WINDOW_WAITS_MIN
 
@@ -34,7 +34,7 @@ ${SHARES.map((share) => shareLine(share, { waits, elapsedMs, y }))}`,
   )
 }
 
-/** One path for all dots of a kind. Dots at the same place are drawn once. */
+/** Draws one path for all dots of a kind. Dots at the same position are drawn once. */
 function dots({ waits, colour }: WaitKind, x: Scale, y: Scale): Html {
   const places = new Set(waits.map(({ atMs, ms }) => `M${x(atMs)} ${y(ms)}h0`))
   return html`<path class="dots" stroke="${colour}" d="${[...places].join('')}"/>\n`
@@ -46,7 +46,7 @@ interface Plotted {
   readonly y: Scale
 }
 
-/** A line in pieces: there is none where too few waits began. */
+/** Draws a percentile line, with gaps at windows that have too few waits. */
 function shareLine(share: number, { waits, elapsedMs, y }: Plotted): Html {
   const x = timeScale(elapsedMs)
   const count = Math.min(WINDOWS_MAX, Math.ceil(waits.length / WINDOW_WAITS))

@@ -6,14 +6,14 @@ import { type Html, html } from '../template.js'
 import { chart, leftLabel, type Scale, timeAxis, timeScale } from './axes.js'
 import type { WaitKind } from './waits.js'
 
-/** Few sessions have high lanes; many share this height, so that all fit on a screen. */
+/** Lanes shrink to share this height, so that all sessions fit on a screen. */
 const HEIGHT_MAX = 600
 const LANE_HEIGHT_MAX = 18
 const LABEL_HEIGHT = 14
-/** The part of a lane that is drawn, where lanes are high enough to have a gap between them. */
+/** The fraction of a lane that its bars fill, if lanes are tall enough for a gap. */
 const FILLED = 0.7
 
-/** A lane for each session, the first one to come at the top, with a bar for each time that it waited. */
+/** Draws a lane per session, in order of arrival, with a bar for each wait. */
 export function sessionLanes(kinds: readonly WaitKind[], elapsedMs: number): Html {
   const sessions = bySession(kinds.flatMap((kind) => kind.waits))
   const names = [...sessions.keys()]
@@ -49,7 +49,10 @@ interface Drawn {
   readonly thickness: number
 }
 
-/** One path for all bars of a kind. Even the shortest wait can be seen; bars that touch each other are one. */
+/**
+ * Draws one path for all bars of a kind. Each bar is at least one unit wide, and touching bars are
+ * merged.
+ */
 function bars({ waits, colour }: WaitKind, { lanes, x, thickness }: Drawn): Html {
   const drawn = [...bySession(waits)].map(([session, own]) => {
     const spans: { from: number; to: number }[] = []

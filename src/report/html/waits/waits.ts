@@ -8,7 +8,7 @@ import { type Html, type HtmlFragment, html } from '../template.js'
 import { latencyChart } from './latency-chart.js'
 import { sessionLanes } from './session-lanes.js'
 
-/** The most cases with charts. One with 500 sessions takes a third of a megabyte. */
+/** The maximum number of cases with charts. A case with 500 sessions takes a third of a megabyte. */
 const CHARTS_MAX = 5
 const LONGEST_SHOWN = 5
 
@@ -70,12 +70,15 @@ function longestTable(all: WaitedGroup['waits']): Html {
 export type WaitKind = ReturnType<typeof kindsOf>[number]
 
 const CONNECT_COLOUR = '#4A9FF0'
-/** For the kinds of statements that were waited for the longest. */
+/** Colors for the statement kinds with the longest total wait. */
 const COLOURS = ['#F39A11', '#1F9E84', '#9A78E0'] as const
 const OTHERS_COLOUR = '#98A1AD'
 const FAILED_COLOUR = '#DB2F86'
 
-/** Only the kinds that took the most time have a colour of their own. What was not done comes last, above everything else. */
+/**
+ * Groups waits for drawing. Only the slowest kinds get their own color. Failures come last, so they
+ * are drawn on top.
+ */
 export function kindsOf(waits: readonly Wait[]) {
   const done = waits.filter(({ because }) => because === undefined)
   const named = longest(done.filter(({ what }) => what !== CONNECT)).slice(0, COLOURS.length)
