@@ -14,7 +14,10 @@ import { LAB_NODES_MAX, POSTGRES_READS, QUACK_ADDRESS, REPLICATIONS } from './ta
 
 const KNOWN_DIFFERENCES = 'corpus/known'
 
-/** `42` and `"42"` are the same. A number with more digits than JavaScript keeps would be another one. */
+/**
+ * Accepts `42` and `"42"` alike. A number beyond the safe integer range is rejected, because it
+ * would be rounded.
+ */
 const text = z
   .union([z.string(), z.number()])
   .refine((value) => typeof value === 'string' || Math.abs(value) <= Number.MAX_SAFE_INTEGER, {
@@ -56,7 +59,7 @@ const targetSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('pg'),
     url: z.string().regex(/^postgres(ql)?:\/\//i, 'must begin with postgres://'),
-    /** Only the name of an environment variable, because a password must not stand in a file. */
+    /** The name of an environment variable, because a password must not be stored in the file. */
     password: fromEnvironment.optional(),
     profile: z.string().optional(),
     files: z.string().optional(),
@@ -90,7 +93,7 @@ const configSchema = z.strictObject({
   out: z.string().optional(),
   extensionDir: z.string().optional(),
   knownDifferences: z.string().optional(),
-  /** Groups of commands that must all agree, by name: `goldeneye gate`. */
+  /** Named groups of commands that must all pass for `goldeneye gate`. */
   gates: z.record(z.string().min(1), z.array(commandSchema).min(1)).optional(),
 })
 
@@ -98,13 +101,16 @@ export type Config = z.output<typeof configSchema>
 
 /** What `goldeneye.config.ts` exports: the settings of `goldeneye.config.json`, and workloads and oracles of your own. */
 export interface ConfigFile extends Omit<z.input<typeof configSchema>, 'workloads'> {
-  /** The workloads that `run` runs when none is named: your own, and the names of others. */
+  /** The default workloads for `run`: your own, and built-in ones by name. */
   readonly workloads?: readonly (Workload | string)[]
-  /** They judge every case, together with the oracles of goldeneye. */
+  /** Your own oracles. They judge every case, together with the built-in ones. */
   readonly oracles?: readonly Oracle[]
 }
 
-/** Reads a config file, by default that of the working directory or of a folder above it in the same repository. */
+/**
+ * Reads a config file. By default, it searches the working directory and its parents within the
+ * same repository.
+ */
 export function loadConfig(path: string | undefined): Config {
   const file = path === undefined ? nearestConfig() : resolve(path)
   const settings = isCodeConfig(file) ? importedSettings(file) : undefined
@@ -127,7 +133,10 @@ function meantBy(issue: z.core.$ZodIssue): string | undefined {
   return nearest(keys[0] ?? '', Object.keys(known || {}))
 }
 
-/** Paths in a config file of a folder above are relative to that folder, and so is the default folder of reports. */
+/**
+ * Rebases the paths of a config file in a parent folder, including the default reports folder, on
+ * the working directory.
+ */
 function seenFromHere(config: Config, file: string): Config {
   const folder = relative('.', dirname(file))
   if (folder === '') return config
@@ -143,7 +152,10 @@ function seenFromHere(config: Config, file: string): Config {
   }
 }
 
-/** Such as `targets.prod.url: must begin with postgres://`. Never contains a value, which may be a secret. */
+/**
+ * Formats an issue such as `targets.prod.url: must begin with postgres://`. It omits the value,
+ * which may be a secret.
+ */
 function inWords({ path, message }: z.core.$ZodIssue): string {
   return path.length === 0 ? message : `${path.join('.')}: ${message}`
 }

@@ -11,11 +11,11 @@ const UNIT_MS = wordTable<number>({
 /** One part of `1h30m` or `10 minutes`. */
 const PART = /(\d+(?:\.\d+)?)\s*([a-z]*)\s*/gy
 
-/** A timer of Node.js takes at most 2^31 - 1 milliseconds, which is almost 25 days. */
+/** A Node.js timer allows at most 2^31 - 1 milliseconds, which is almost 25 days. */
 const DURATION_DAYS_MAX = 24
 const DURATION_MS_MAX = DURATION_DAYS_MAX * 24 * 3_600_000
 
-/** Reads `90s`, `10 min`, `1h30m`, `1d`, `500ms`; a bare number is seconds. Gives whole milliseconds. */
+/** Parses `90s`, `10 min`, `1h30m`, `1d` or `500ms` into whole milliseconds. A bare number means seconds. */
 export function parseDuration(text: string, flag: string, minMs = 0): number {
   const sum = millisecondsIn(text.trim().toLowerCase())
   if (sum === undefined)
@@ -45,7 +45,7 @@ function millisecondsIn(text: string): number | undefined {
   return sum
 }
 
-/** Reads a whole number, such as `1000` or `1_000`, between `min` and `max`, which is without limit by default. Throws UsageError. */
+/** Parses an integer such as `1000` or `1_000` between `min` and an optional `max`. Throws UsageError. */
 export function parseCount(
   text: string,
   flag: string,

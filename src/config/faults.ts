@@ -18,7 +18,7 @@ const acts = {
   upgrade: command,
 } satisfies Readonly<Record<NodeAction, typeof command>>
 
-/** `faults` of a target: src/targets/postgres-protocol/command-control.ts runs its commands. */
+/** A target's `faults` setting. src/targets/postgres-protocol/command-control.ts runs its commands. */
 export const faultsSchema = z
   .strictObject({
     nodes: z
@@ -38,10 +38,10 @@ export const faultsSchema = z
     const given = (Object.keys(acts) as NodeAction[]).filter((key) => faults[key] !== undefined)
     for (const key of given) {
       const undo = UNDONE_BY[key as FaultAction]
-      // A node that was killed may be started again by others, such as Kubernetes.
+      // `start` is optional, because a supervisor such as Kubernetes may restart a killed node.
       if (undo !== undefined && undo !== 'start' && faults[undo] === undefined)
         wrong(key, `needs the command "${undo}", which undoes it`)
-      // Replication may be stopped for all nodes at once, on the leader.
+      // One command on the leader may stop replication for all nodes.
       if (key.endsWith('-replication')) continue
       const texts = Object.entries(faults.nodes).map((node) =>
         commandFor(faults[key] ?? '', ...node),

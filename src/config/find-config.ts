@@ -9,20 +9,23 @@ import type { Evidence, History } from '../model/history.js'
 import type { Oracle, Verdict } from '../model/verdict.js'
 import type { Workload } from '../model/workload.js'
 
-/** All but the first are programs, so that they can define workloads and oracles. */
+/** All but the JSON file are modules, which can define workloads and oracles. */
 const CONFIG_FILES = ['json', 'ts', 'mts', 'js', 'mjs'].map((end) => `goldeneye.config.${end}`)
 
 export function configFromEnvironment(): string | undefined {
   return process.env.GOLDENEYE_CONFIG?.trim()
 }
 
-/** Imports the config file where it is a program, so that `loadConfig` can read it. Throws UsageError. */
+/** Imports the config file if it is a module, so that `loadConfig` can read it. Throws UsageError. */
 export async function prepareConfig(path: string | undefined): Promise<void> {
   const file = path === undefined ? nearestConfig() : resolve(path)
   if (isCodeConfig(file) && existsSync(file)) await importConfig(file)
 }
 
-/** Outside of a repository only the working directory is searched: the folders above it may belong to others. */
+/**
+ * Finds the nearest config file. Outside a repository it searches only the working directory, as
+ * parent folders may belong to other users.
+ */
 export function nearestConfig(): string {
   const here = resolve('.')
   for (let folder = here; ; folder = dirname(folder)) {
@@ -33,7 +36,7 @@ export function nearestConfig(): string {
   }
 }
 
-/** Throws UsageError where a folder has two config files, because nobody could tell which one counts. */
+/** Finds a folder's config file. Throws UsageError if there are two, because that is ambiguous. */
 function configIn(folder: string): string | undefined {
   const [file, second] = CONFIG_FILES.map((name) => join(folder, name)).filter((path) =>
     existsSync(path),
@@ -57,7 +60,10 @@ export interface CustomWorkloadsAndOracles {
   readonly oracles: readonly Oracle[]
 }
 
-/** By path. They are kept because importing is asynchronous, and reading settings is not. */
+/**
+ * Imported config modules by path. They are cached because importing is asynchronous and reading
+ * settings is not.
+ */
 const imported = new Map<
   string,
   { readonly settings: unknown; readonly additions: CustomWorkloadsAndOracles }
@@ -106,7 +112,10 @@ export function additions(): CustomWorkloadsAndOracles {
   )
 }
 
-/** Imports by jiti, because Node.js 20 cannot load TypeScript, and names no place of a syntax error in JavaScript. */
+/**
+ * Uses jiti, because Node.js 20 cannot load TypeScript and gives no location for a JavaScript
+ * syntax error.
+ */
 async function defaultExportOf(path: string): Promise<unknown> {
   const { createJiti } = await import('jiti')
   const jiti = createJiti(import.meta.url, { interopDefault: false })
@@ -136,7 +145,7 @@ function checkMembers(one: unknown, members: readonly string[], file: string): v
 
 const VERDICTS = ['agree', 'mismatch', 'inconclusive']
 
-/** The oracle of a user's config file, which need not be made with defineOracle. */
+/** Wraps an oracle from a config file, which need not have been created with defineOracle. */
 function customOracle(oracle: Oracle): Oracle {
   const [read, readHistory] = oracle.readsBytes
     ? [(one: Evidence) => one, (one: History) => one]
@@ -158,7 +167,7 @@ function customOracle(oracle: Oracle): Oracle {
   })
 }
 
-/** What is wrong with a program that cannot be loaded, and where: `Unexpected token (lib/money.ts, line 5)`. */
+/** Formats a module's load error with its location: `Unexpected token (lib/money.ts, line 5)`. */
 export function loadError(error: unknown, path: string): string {
   const message = error instanceof Error ? error.message : String(error)
   const [said = ''] = message.replace(/^ParseError: /, '').split('\n')
@@ -170,7 +179,7 @@ export function loadError(error: unknown, path: string): string {
 const PLACE =
   /(?:^|[\s(])(?<file>(?:file:\/\/)?(?:\/|[A-Z]:[\\/])[^()]*?):(?<line>\d+)(?::\d+)?\)?$/
 
-/** The first place that a stack names, unless that is in Node.js or in a package. */
+/** Returns the first location in a stack trace, unless it is in Node.js or a package. */
 function placeIn(stack: string): { readonly file: string; readonly line: string } | undefined {
   const named = stack.split('\n').find((line) => PLACE.test(line) || /\bnode:/.test(line))
   const { file, line } = PLACE.exec(named ?? '')?.groups ?? {}

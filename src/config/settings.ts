@@ -36,7 +36,7 @@ export interface TargetFlags {
   readonly restart?: string
   readonly serverLog?: string
   readonly config?: string
-  /** A target, or an earlier run (earlierRun). */
+  /** A target, or the folder of an earlier run (see findBaselineRun). */
   readonly baseline?: string
   readonly out?: string
 }
@@ -44,9 +44,12 @@ export interface TargetFlags {
 export interface SideSpecs {
   readonly reference: TargetSpec
   readonly subject: TargetSpec
-  /** What it shows, too, does not count. */
+  /** Findings that this target also has do not fail the run. */
   readonly baseline?: TargetSpec
-  /** Whether nobody named a reference. For an endpoint, it is then the version of DuckDB that the endpoint runs. */
+  /**
+   * Whether no reference was specified. For an endpoint, the reference is then the DuckDB version
+   * that it runs.
+   */
   readonly isReferenceOpen?: boolean
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory?: string
@@ -57,25 +60,28 @@ export interface SideSpecs {
   readonly sendsCrashes?: boolean
   /** Set by commands that do not need to know whether the server can cancel. */
   readonly skipsCancelProbe?: boolean
-  /** How long to wait for an endpoint by URL: before its first answer, and each time that it is gone. */
+  /** How long to wait for a URL endpoint, at the start and whenever it goes down. */
   readonly waitMs?: number
   readonly restart?: string
   /** A file or a command. */
   readonly serverLog?: string
-  /** Apart from the target, because a run writes that down, and commands may hold secrets. */
+  /** Kept out of the target spec, which is logged, because commands may contain secrets. */
   readonly faults?: NodeCommands
 }
 
 const DEFAULT_DURATION_MS = 60_000
 
-/** Flags win over the environment, the environment over the config file, the config file over defaults. */
+/**
+ * Resolves a setting. The flag takes precedence over the environment, and the environment over the
+ * config file.
+ */
 export function flagOr(
   flag: string | undefined,
   name: string,
   configured?: unknown,
 ): string | undefined {
   const variable = `GOLDENEYE_${name.toUpperCase().replaceAll('-', '_')}`
-  // A value that was read from a file often has the line end of that file.
+  // A value that was read from a file often has a trailing newline.
   const fromEnvironment = process.env[variable]?.trim()
   return (
     flag ??
@@ -89,7 +95,10 @@ export function reportsFolder(flags: { readonly out?: string; readonly config?: 
   return flagOr(flags.out, 'out', config.out) ?? 'reports'
 }
 
-/** The folder of the run that --baseline names, also by a folder that holds it; undefined where it names a target. */
+/**
+ * Resolves --baseline to a run folder. It may name the run or a folder of runs. Undefined if it
+ * names a target.
+ */
 export function earlierRun(flags: TargetFlags): string | undefined {
   const named = flagOr(flags.baseline, 'baseline')
   if (named === undefined) return undefined
@@ -98,7 +107,10 @@ export function earlierRun(flags: TargetFlags): string | undefined {
     .at(0)
 }
 
-/** The folder itself if it is one of a run, or else the newest below it, which `latest` is. Names of runs sort by time. */
+/**
+ * Returns the folder itself if it is a run, or else the newest run in it. Run names sort by time,
+ * and `latest` after them.
+ */
 export function newestRun(folder: string): string | undefined {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return undefined
   const names = ['', ...readdirSync(folder).sort().reverse()]
@@ -220,7 +232,7 @@ function restartOf(
   configured: string | undefined,
   subject: TargetSpec,
 ): string | undefined {
-  // A script may pass a variable that is not set.
+  // A script may pass an unset variable, which expands to an empty string.
   if (!restart?.trim()) return configured
   if (isByUrl(subject)) return restart
   throw new UsageError(
@@ -245,7 +257,7 @@ function waitOf(
   )
 }
 
-/** The target that is connected to and has the password: for the DuckLake client, the one that holds its catalog. */
+/** Returns the target to connect and log in to. For the DuckLake client, that is the one with its catalog. */
 export function endpointOf(spec: TargetSpec): TargetSpec {
   return spec.kind === 'ducklake' ? (spec.catalog ?? spec) : spec
 }
@@ -311,7 +323,10 @@ function withFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   }
 }
 
-/** Sets the folder of PostgreSQL. Flag and environment win over the config file here as well. */
+/**
+ * Sets PostgreSQL's installation folder. The flag and the environment take precedence over the
+ * config file.
+ */
 function withPostgresDir(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   if (spec.kind === 'ducklake' && spec.catalog)
     return lakeSpec(withPostgresDir(spec.catalog, flags), '--subject')
@@ -345,7 +360,7 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
   }
   const time = (flag: keyof SearchFlags, name: string, configured?: string) => {
     const text = flagOr(flags[flag], name, configured)
-    // Only the time for reducing may be 0, which turns reducing off.
+    // Only the reduction budget may be 0, which turns reduction off.
     const minMs = name === 'reduce-budget' ? 0 : 1
     return text === undefined ? undefined : parseDuration(text, `--${name}`, minMs)
   }
@@ -358,7 +373,7 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
     cases,
     shard: shard === undefined ? undefined : parseShard(shard, seed),
     durationMs: durationMs ?? (cases === undefined ? DEFAULT_DURATION_MS : undefined),
-    // Those that are undefined are left to the workload or to the seed.
+    // The workload or the seed decides those that are undefined.
     writers: counted(flags.writers, '--writers', { min: 1, max: WRITERS_MAX }),
     commits: counted(flags.commits, '--commits', { min: 1, max: COMMITS_MAX }),
     sessions: counted(flags.sessions, '--sessions', SESSIONS),
@@ -375,7 +390,7 @@ export function resolveSearch(flags: SearchFlags, config: Config) {
   }
 }
 
-/** The target flags that a printed command needs to do the same again, without passwords. */
+/** Lists the target flags that a printed command needs to repeat the run, without passwords. */
 export function targetFlags(flags: TargetFlags, config?: Config): readonly string[] {
   const { mutant, unprotected } = flags
   return flagWords({
@@ -394,7 +409,7 @@ export function targetFlags(flags: TargetFlags, config?: Config): readonly strin
   }).map(withoutPassword)
 }
 
-/** Flags as they are typed: `{ subjectFiles: 'x' }` becomes `--subject-files x`. Those without a value are left out. */
+/** Converts `{ subjectFiles: 'x' }` to `--subject-files x`. Undefined values are omitted. */
 export function flagWords(flags: Readonly<Record<string, unknown>>): readonly string[] {
   return Object.entries(flags).flatMap(([name, value]) => {
     const typed = name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
@@ -405,7 +420,7 @@ export function flagWords(flags: Readonly<Record<string, unknown>>): readonly st
 /** Each writer is a connection to the endpoint. */
 const WRITERS_MAX = 256
 const COMMITS_MAX = 1_000_000
-/** Each worker has a DuckDB and connections of its own. */
+/** Each worker has its own DuckDB instance and connections. */
 const WORKERS_MAX = 64
 const SESSIONS = { min: 2, max: 500 }
 

@@ -1,6 +1,6 @@
 import { UsageError } from '../model/errors.js'
 
-/** Reads `3/8`: the third of eight parts of a run. Throws UsageError. */
+/** Parses `3/8`, the third of eight shards. Throws UsageError. */
 export function parseShard(text: string, seed: string | undefined) {
   const [, part = '', of = ''] = /^\s*(\d+)\s*\/\s*(\d+)\s*$/.exec(text) ?? []
   const shard = { part: Number(part), of: Number(of) }

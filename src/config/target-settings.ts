@@ -1,7 +1,10 @@
 import { UsageError } from '../model/errors.js'
 
 export interface Setting {
-  /** Its values, as messages show them: `1..9`, `async|sync`, or `NAME (...)` for one that is looked up elsewhere. */
+  /**
+   * The allowed values, as shown in messages: `1..9`, `async|sync`, or `NAME (...)` if they are
+   * validated elsewhere.
+   */
   readonly takes: string
   readonly usual?: string
 }
@@ -10,7 +13,7 @@ export interface TargetSettings {
   /** The word before the colon, such as `lab`. */
   readonly target: string
   readonly settings: Readonly<Record<string, Setting>>
-  /** Short forms without a name: `sync` stands for `replication=sync`. */
+  /** Shorthands: `sync` stands for `replication=sync`. */
   readonly short?: Readonly<Record<string, string>>
 }
 
@@ -30,7 +33,7 @@ export function readSettings(text: string, flag: string, of: TargetSettings) {
     }
     given[key] = value as string
   }
-  // The name is what a user would type to get the same target, without the settings that have their default value.
+  // The name is what a user would type for this target, without settings that have their default value.
   return { given, name: nameOf(of, given) }
 }
 

@@ -7,7 +7,10 @@ import {
   type TargetSettings,
 } from './target-settings.js'
 
-/** Ways to disturb a DuckDB that must not change its answers. Their settings are in src/cli/sides/duckdb-side.ts. */
+/**
+ * DuckDB configurations that must not change any result. Their settings are in
+ * src/cli/sides/duckdb-side.ts.
+ */
 export const PERTURBATIONS = ['all', 'threads', 'order', 'optimizers', 'paths', 'vectors'] as const
 export type Perturbation = (typeof PERTURBATIONS)[number]
 
@@ -17,11 +20,11 @@ export type TargetSpec =
       readonly name: string
       readonly threads: number
       readonly perturbation?: Perturbation
-      /** Another version than the one that goldeneye brings along, such as `1.4.4`. */
+      /** A DuckDB version other than the bundled one, such as `1.4.4`. */
       readonly version?: string
-      /** The file of a DuckDB library, such as one that the user has built. */
+      /** The path of a DuckDB library, such as the user's own build. */
       readonly library?: string
-      /** Its database is a file of this storage version, such as `v1.0.0`; undefined for one in memory. */
+      /** If set, the database is a file with this storage version, such as `v1.0.0`, instead of in memory. */
       readonly storage?: string
     }
   /** No reference: only oracles that need nothing but the subject can judge. */
@@ -48,7 +51,7 @@ export type TargetSpec =
 export interface QuackSpec {
   readonly kind: 'quack'
   readonly name: string
-  /** As DuckDB attaches it: `quack:db.example:9494`. */
+  /** The address as ATTACH takes it: `quack:db.example:9494`. */
   readonly address: string
 }
 
@@ -71,9 +74,15 @@ export interface PostgresSpec {
   readonly mutant: string | undefined
 }
 
-/** Whether a commit waits for the standbys of a started PostgreSQL: see src/targets/postgres-server/cluster.ts. */
+/**
+ * Whether a commit waits for the standbys of a PostgreSQL that goldeneye starts (see
+ * src/targets/postgres-server/cluster.ts).
+ */
 export const REPLICATIONS = ['async', 'sync'] as const
-/** `linearizable`: a read on a standby waits until that has caught up. `local`: every session is on the primary. */
+/**
+ * `linearizable`: a read on a standby waits until the standby has caught up. `local`: every session
+ * is on the primary.
+ */
 export const POSTGRES_READS = ['linearizable', 'local'] as const
 
 /** More nodes than this would show nothing new. */
@@ -85,7 +94,7 @@ const DUCKDB: TargetSettings = {
     threads: { takes: '1..64', usual: '1' },
     perturbed: { takes: PERTURBATIONS.join('|') },
   },
-  // `perturbed` without a value means all perturbations at once.
+  // `perturbed` without a value means all perturbations together.
   short: { perturbed: 'perturbed=all' },
 }
 
@@ -173,7 +182,7 @@ function versionSpec(version: string, rest: string, flag: string): TargetSpec {
   return { ...spec, name: spec.name.replace('duckdb', `duckdb@${version}`), version }
 }
 
-/** The target for a version of DuckDB, or for the path of a library; any other text is a target already. */
+/** Converts a DuckDB version or library path to a target name. Any other text is returned unchanged. */
 export function duckdbTarget(text: string): string {
   if (/^v?\d+(?:\.\d+)*$/.test(text)) return `duckdb@${text.replace('v', '')}`
   const isLibrary = !text.includes('://') && /[/\\]|\.(?:so|dylib)(?:\.[\d.]+)?$/.test(text)
@@ -203,7 +212,7 @@ function quackSpec(address: string, flag: string): QuackSpec {
   )
 }
 
-/** Whether others run the target and may use it, too. */
+/** Whether the target is an external server, which others run and may also use. */
 export function isOfOthers({ kind }: TargetSpec): boolean {
   return kind === 'pg' || kind === 'quack'
 }
@@ -221,7 +230,10 @@ function postgresSpec(read: ReadSettings): PostgresSpec {
   }
 }
 
-/** The catalog's target in `ducklake:lab`, empty for `ducklake`; undefined for the text of any other target. */
+/**
+ * Returns the catalog's target in `ducklake:lab`, an empty string for `ducklake`, and undefined for
+ * other targets.
+ */
 export function lakeCatalogText(text: string): string | undefined {
   const [kind, rest = ''] = splitOnce(text, ':')
   return kind === 'ducklake' ? rest : undefined
@@ -245,9 +257,9 @@ export function lakeSpec(catalog: TargetSpec | undefined, flag: string): LakeSpe
   }
 }
 
-/** A target's text without the password that its URL may hold, for messages and for printed commands. */
+/** Removes any URL password from a target name, for messages and printed commands. */
 export function withoutPassword(text: string): string {
-  // The path of a library may have an @, as packages of npm do.
+  // A library path may contain an @, as scoped npm packages do.
   if (text.startsWith('duckdb:')) return text
   // Even a mistyped URL may hold a password.
   if (!text.includes('://')) return text.replace(/:\S*@/, '@')

@@ -24,7 +24,10 @@ function changesBetween(before: Facts, after: Facts): readonly ProbeChange[] {
     .filter((change) => change.before !== change.after)
 }
 
-/** The endpoint's version does not count, nor do refusals that runs have learned, because a probe does not test them. */
+/**
+ * Compares two profiles. It ignores the endpoint's version, and rejections learned by runs, which a
+ * probe does not test.
+ */
 export function profileChanges(before: ProfileFile, after: ProfileFile): readonly ProbeChange[] {
   return changesBetween(profileFacts(before), profileFacts(after))
 }
@@ -42,7 +45,7 @@ function profileFacts(file: ProfileFile): Facts {
   ])
 }
 
-/** The differences between two contracts. Different examples do not count. `features` have the endpoint's messages. */
+/** Compares two contracts, ignoring changed examples. `features` supplies the endpoint's error messages. */
 export function contractChanges(
   before: ContractFile,
   after: ContractFile,
@@ -60,7 +63,7 @@ export function contractChanges(
   })
 }
 
-/** A wrong answer is also worse than a clean refusal. */
+/** A wrong result also counts as worse than a clean rejection. */
 function isWorse({ before = 'not asked', after = 'not asked' }: ProbeChange): boolean {
   if (after === 'refused badly') return true
   const isFine = after === 'same' || after === 'not asked'

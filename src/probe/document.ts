@@ -20,7 +20,7 @@ export interface ProbeDocument {
   readonly about: string
   readonly settings: readonly string[]
   readonly table: { readonly lines: (paint: Paint) => readonly string[]; readonly html: Html }
-  /** The gravest come first. */
+  /** Most severe first. */
   readonly findings: readonly ProbeFinding[]
   readonly lists: readonly ReportTable[]
   readonly more?: HtmlFragment
@@ -28,7 +28,7 @@ export interface ProbeDocument {
   readonly conclusion: string
 }
 
-/** `ended`: why not all was asked. Then no difference proves nothing. */
+/** `ended` is set if the probe stopped early. The absence of differences is then inconclusive. */
 export function probeVerdict(differences: number, ended?: string) {
   if (differences > 0) return 'findings'
   return ended === undefined ? 'agree' : 'inconclusive'
@@ -48,7 +48,10 @@ export interface ProbeFinding {
 const VALUE_LENGTH_MAX = 200
 const TEXT_LENGTH_MAX = 4000
 
-/** For a terminal, where the end is read first: the gravest finding comes last, and then the conclusion. */
+/**
+ * Formats the report for a terminal. The end is read first, so the most severe finding and the
+ * conclusion come last.
+ */
 export function probeText(document: ProbeDocument, color: boolean): string {
   const paint = painter(color)
   const { endpoint, reference, date } = document.header
@@ -92,7 +95,7 @@ function findingLines(finding: ProbeFinding, paint: Paint): readonly string[] {
   ]
 }
 
-/** One page that loads nothing from the network. `tool` is the version of goldeneye. */
+/** Renders a self-contained HTML page. `tool` is goldeneye's version. */
 export function probePage(document: ProbeDocument, tool: string): string {
   const { header, about, settings, findings, lists, verdict } = document
   const { endpoint, reference, date } = header

@@ -1,17 +1,20 @@
 import type { StepRecord } from '../model/history.js'
 import { isSuccess, type Outcome } from '../model/outcome.js'
 
-/** What a driver makes of answers, which no recording shows. Seen with its client on servers that answer otherwise. */
+/**
+ * How a driver interprets responses, which a recording cannot show. Observed by running it against
+ * servers that deviate.
+ */
 export interface Habits {
-  /** It sends BEGIN and COMMIT only where the server's status asks for them. */
+  /** The driver sends BEGIN and COMMIT depending on the server's transaction status. */
   readonly readsStatus?: true
-  /** It chooses the class of an exception by the SQLSTATE. */
+  /** The driver chooses the exception class by SQLSTATE. */
   readonly readsSqlstate?: true
-  /** It reads a column in the format of its description, whatever it has asked for. */
+  /** The driver decodes a column in the described format, whichever format it requested. */
   readonly readsFormat?: true
-  /** It connects only if `server_version` is reported at start-up, with at least this number. */
+  /** The driver connects only if the server reports a `server_version` of at least this number at startup. */
   readonly versionMin?: number
-  /** It takes the version of PostgreSQL from the answer to this statement. */
+  /** The driver reads PostgreSQL's version from the result of this statement. */
   readonly asksVersion?: string
   /** Sent first unless the server reports the time zone UTC. */
   readonly setsZone?: string
@@ -29,7 +32,10 @@ export const HABITS: Readonly<Record<string, Habits>> = {
   HikariCP: PGJDBC,
 }
 
-/** An answer in which all that the driver does not look at is as it should be. `run drivers` reports the rest. */
+/**
+ * Replaces the parts of a response that the driver ignores with the expected ones. `run drivers`
+ * still reports them.
+ */
 export function asRead(answer: StepRecord, all: readonly StepRecord[], habits: Habits): StepRecord {
   const [right = answer, next] = all.slice(answer.stepIndex)
   if (isUnsent(answer)) return right
@@ -44,20 +50,23 @@ export function asRead(answer: StepRecord, all: readonly StepRecord[], habits: H
     }))
     return { ...one, columns, tag: undefined, count: undefined }
   })
-  // A wrong status shows where a BEGIN or the end of a transaction is left out for it.
+  // A wrong status matters only if it makes the driver skip a BEGIN, COMMIT or ROLLBACK.
   const isAsked = habits.readsStatus && (right.status === 'I') !== (next?.status === 'I')
   const isMisled = isAsked && (answer.status === 'I') !== (right.status === 'I')
   return { ...answer, outcomes, status: isMisled ? answer.status : right.status }
 }
 
-/** What the guard has not sent says nothing about the endpoint. */
+/** Whether the guard blocked the statement, which says nothing about the endpoint. */
 export function isUnsent({ outcomes }: StepRecord): boolean {
   return outcomes.some((one) => one.kind === 'error' && one.errorClass === 'not-sent')
 }
 
 const SQLSTATES: Readonly<Record<string, string>> = { constraint: '23505', interrupt: '57014' }
 
-/** What an oracle forgives and a driver does not: a refusal, and another SQLSTATE than PostgreSQL's. */
+/**
+ * Finds failures that an oracle tolerates but a driver does not: a rejected statement, or a
+ * SQLSTATE that differs from PostgreSQL's.
+ */
 export function objection(answer: StepRecord, right: StepRecord, habits: Habits) {
   const [last, expected] = [answer.outcomes.at(-1), right.outcomes.at(-1)]
   if (isUnsent(answer) || answer.outcomes.every(isSuccess)) return undefined

@@ -11,7 +11,7 @@ import { type ProbeDocument, probeVerdict } from './document.js'
 import { asRead, type Habits, isUnsent, objection, versionObjection } from './driver-habits.js'
 import type { ProbeReportHeader } from './report.js'
 
-/** What a driver was recorded to send. */
+/** A driver's recorded statements. */
 export interface RecordedDriver {
   readonly name: string
   readonly plan: Plan
@@ -20,9 +20,9 @@ export interface RecordedDriver {
 
 export interface DriverResult {
   readonly driver: string
-  /** The first statement that the guard has not sent: the driver may fail there. */
+  /** The first statement that the guard blocked. The driver may fail there. */
   readonly unsent?: string
-  /** The first statement that the endpoint does not answer as it should; undefined where the driver works. */
+  /** The first statement with a wrong response. Undefined if the driver works. */
   readonly fails?: {
     readonly statement: string
     readonly because: string

@@ -9,7 +9,10 @@ import { ProbeSession } from './session.js'
 import { PROBED_TYPES, type ProbedType } from './values/types.js'
 import { WAYS } from './ways.js'
 
-/** The losses that a profile may declare, the smallest first. If nothing is left of a value, it is wrong. */
+/**
+ * The precision losses that a profile may declare, smallest first. A value that fits none of them
+ * is wrong.
+ */
 const LOSSES: readonly (readonly [as: Projection, because: string])[] = [
   ['spelling', 'values are not written as PostgreSQL writes them, and some clients misread them'],
   ['microseconds', 'digits of a second after the sixth are cut'],
@@ -102,7 +105,10 @@ function entryOf(row: MatrixRow, lossy: Loss | undefined): TypeEntry {
   }
 }
 
-/** The ways that are in this state. If all deliveries of a group are, only the group is named, as in `result binary`. */
+/**
+ * Lists the transfer methods in this state. If all protocol modes of a group are, it names only the
+ * group, as in `result binary`.
+ */
 function named(cells: readonly MatrixCell[], state: 'refused' | 'wrong'): string[] {
   const isSo = (way: string) => cells.some((cell) => cell.way === way && stateOf(cell) === state)
   const asked = WAYS.filter((way) =>

@@ -16,7 +16,7 @@ import {
 } from './report.js'
 import { WAYS } from './ways.js'
 
-/** One sign for each state, so that no meaning depends on colour alone. */
+/** One symbol per state, so that no meaning depends on color alone. */
 export const SIGNS: Readonly<Record<CellState, string>> = {
   right: '=',
   lossy: '~',
@@ -155,18 +155,18 @@ function cellHtml(cell: MatrixCell): Html {
 export interface WrongValue extends WrongValueExample {
   readonly type: string
   readonly ways: readonly string[]
-  /** The number of wrong values in all of these ways together. */
+  /** The total number of wrong values across these transfer methods. */
   readonly count: number
 }
 
 const PER_TYPE_MAX = 4
 
-/** The wrong values of a report. A value that is wrong in several ways is listed once. */
+/** Lists a report's wrong values. A value that is wrong with several transfer methods is listed once. */
 export function wrongValues({ rows }: Pick<MatrixReport, 'rows'>): readonly WrongValue[] {
   return rows.flatMap(({ type, cells }) => {
     const found = new Map<string, WrongValue>()
     for (const { way, examples, wrong } of cells) {
-      // Only the first example of each way, because the others are probably similar.
+      // Use only the first example of each method, because the others are probably similar.
       const [example] = examples
       if (!example) continue
       const key = JSON.stringify([example.reference, example.subject])
@@ -206,7 +206,7 @@ function losses(rows: readonly MatrixRow[]): readonly (readonly string[])[] {
   return [...typesOf].map(([because, types]) => [`${because}: ${[...types].join(', ')}`])
 }
 
-/** Combines the names of ways that begin alike: `result binary extended, named`. */
+/** Merges transfer method names with a common prefix: `result binary extended, named`. */
 function wayList(ways: readonly string[]): string {
   const byKind = new Map<string, string[]>()
   for (const way of ways) {

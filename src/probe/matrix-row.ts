@@ -31,10 +31,10 @@ export interface MatrixSessions {
   readonly profile: Pick<Profile, 'types' | 'capabilities'>
 }
 
-/** How many values one statement asks for: enough to save round trips, and few enough to find a failing one quickly. */
+/** Values per statement: enough to save round trips, and few enough to find a failing one quickly. */
 const BATCH_SIZE = 100
 
-/** Tests one type in every way, a batch of values at a time, so that memory does not grow. Throws TargetLost. */
+/** Tests one type with every transfer method, in batches to bound memory. Throws TargetLost. */
 export async function probeRow(
   probed: ProbedType,
   values: Iterable<ProbeValue>,
@@ -93,7 +93,10 @@ interface AcceptedSpelling {
   readonly cell?: Cell
 }
 
-/** The first dialect in which the endpoint accepts the first value, or else NULL. Whether the answer is right is seen later. */
+/**
+ * Finds the first dialect in which the endpoint accepts the type's first value, or else NULL. The
+ * result is checked later.
+ */
 async function spellingOf(
   { type, edges }: ProbedType,
   { subject, profile }: MatrixSessions,
@@ -131,7 +134,7 @@ async function samplesOf(reference: ProbeSession, type: DuckType, values: readon
   return answers.flatMap((answer, at) => {
     if (answer.kind !== 'value') return []
     const [cell = null, text, read = null] = answer.cells
-    // DuckDB's text of the value and what it reads back from that, unless that is another value.
+    // A value can be a parameter only if DuckDB's text of it casts back to the same value.
     const isReadBack = text !== undefined && untagged(read) === untagged(cell)
     const parameter = isReadBack ? { text, cell: read } : undefined
     return [{ value: values[at] ?? null, cell, parameter }]
@@ -149,7 +152,10 @@ interface AskedBatch {
   readonly sides: MatrixSessions
 }
 
-/** If most values so far were refused, the rest would be, too, and is not asked for. */
+/**
+ * Tests a batch of values. It is skipped if most values so far were rejected, since the rest would
+ * be too.
+ */
 async function probeBatch(
   cell: CellInWork,
   samples: readonly Sample[],
@@ -195,7 +201,10 @@ type Judgement =
   | { readonly kind: 'refused'; readonly message: string }
   | ({ readonly kind: 'wrong' } & Omit<WrongValueExample, 'statement'>)
 
-/** Compares as a run does: exactly at first, then without what the protocol loses and the profile declares. */
+/**
+ * Compares as a run does: exactly at first, then allowing for the protocol's losses and those that
+ * the profile declares.
+ */
 function judge(
   expected: Cell,
   answer: ValueAnswer,
@@ -226,12 +235,12 @@ function judge(
   return { kind: 'wrong', reference, subject: received ?? 'NULL' }
 }
 
-/** The types of a target in this process have no OIDs. */
+/** Returns the type's OID as a list. In-process targets have no OIDs. */
 function oidsOf(type: DeclaredType | undefined): readonly number[] {
   return type?.kind === 'pg' ? [type.oid] : []
 }
 
-/** The most wrong values that a cell keeps, those with the shortest statements; the others are only counted. */
+/** How many wrong values a cell keeps, preferring short statements. The rest are only counted. */
 const EXAMPLES_MAX = 3
 
 function count(cell: CellInWork, item: ProbeExpression, judgement: Judgement): void {

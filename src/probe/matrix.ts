@@ -14,7 +14,7 @@ export interface MatrixOptions {
   readonly signal?: AbortSignal
 }
 
-/** Tests every type in every way. The same seed gives the same values. */
+/** Tests every type with every transfer method. The same seed gives the same values. */
 export async function probeMatrix(
   sides: MatrixSessions,
   { seed, values, date, types = PROBED_TYPES, onRow, signal }: MatrixOptions,

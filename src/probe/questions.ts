@@ -9,15 +9,15 @@ import { SESSIONS } from './contract/sessions.js'
 import { literal } from './values/literal.js'
 import { PROBED_TYPES } from './values/types.js'
 
-/** The most questions of one plan. They only read, so none depends on another. */
+/** The maximum number of smoke checks per plan. They are reads, so they are independent. */
 const TOGETHER_MAX = 60
 
-/** The values of each type that come first: the ordinary one, and the first of those that are often handled wrongly. */
+/** How many values of each type are checked first: the ordinary one and the first boundary values. */
 const VALUES_OF_TYPE = 3
 
 /**
- * The smallest questions, as plans, what matters most first. Most faults of a server show in them. Some changes are meant to fail,
- * and only a reference knows which, so without one the questions only read.
+ * Builds the smoke checks as plans, most important first. They reveal most server bugs. Some writes
+ * are meant to fail and only a reference knows which, so without a reference only the reads run.
  */
 export function questionPlans(
   has: (capability: Capability) => boolean,
@@ -65,11 +65,11 @@ const WAYS: readonly Statement[] = [
     params: [{ type: 'VARCHAR', text: null }],
   }),
   statement('SELECT i FROM range(5) AS r(i)', { delivery: 'extended', wire: { fetchRows: 2 } }),
-  // With one row in each group, an aggregate that may choose has only one right answer.
+  // With one row per group, any_value has only one correct result.
   statement('SELECT i, any_value(i) AS v FROM range(2) AS r(i) GROUP BY i'),
-  // A server that searches the text for `update ` takes this for a statement without rows.
+  // A server that searches the SQL for `update ` mistakes this for a statement without rows.
   statement('SELECT 1 AS last_update FROM range(1)'),
-  // PostgreSQL cuts names at 63 bytes, and a buffer may cut a value at 1 MiB.
+  // PostgreSQL truncates names at 63 bytes, and a buffer may truncate a value at 1 MiB.
   statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),
   statement("SELECT repeat('a', 1100000) AS v"),
   statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
@@ -78,12 +78,15 @@ const WAYS: readonly Statement[] = [
   // Drivers and pools send an empty query to see whether a connection is alive.
   statement(';'),
   statement(';', { delivery: 'extended' }),
-  // A server that sends errors only at the Sync hangs at any statement that it refuses by mistake.
+  // A server that delays errors until Sync hangs here, as it would on any statement that it wrongly rejects.
   statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
   statement('SELECT 4'),
 ]
 
-/** As asyncpg sends it. Nothing follows it, because a server that refuses the Flush may send the rest of its answer later. */
+/**
+ * asyncpg's message sequence. It gets its own plan, because a server that rejects the Flush may
+ * send the rest of its response late.
+ */
 const DESCRIBED = statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } })
 
 /** The message sequences with which the recorded drivers first send a named statement. */
@@ -98,7 +101,10 @@ function planReuse(preparation: string): Plan {
   )
 }
 
-/** In a plan of their own, so that no other difference hides that they all have one SQLSTATE. */
+/**
+ * These get their own plan, so that no other mismatch masks a server that uses one SQLSTATE for all
+ * errors.
+ */
 const ERRORS: readonly Statement[] = [
   statement('SELECT * FROM no_such_table'),
   statement("SELECT CAST('duck' AS INTEGER)"),
@@ -139,7 +145,7 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
   ],
 ]
 
-/** What one session does must not reach another too early, or at all. */
+/** Isolation checks: one session's changes must not reach another too early, or in some cases at all. */
 const TWO_SESSIONS: readonly Plan[] = [
   planOfSessions([
     ['a', TABLE],
@@ -166,7 +172,8 @@ const TWO_SESSIONS: readonly Plan[] = [
     ['a', 'COMMIT'],
     ['a', ROWS],
   ]),
-  // The reader opens first, or its own search path would hide the other. A pool may give each read another connection.
+  // The reader opens first, or its own search path would hide a leaked one. It reads repeatedly, as
+  // a pool may switch connections.
   planOfSessions([
     ['b', 'CREATE SCHEMA sales'],
     ['a', 'USE sales'],
@@ -174,7 +181,7 @@ const TWO_SESSIONS: readonly Plan[] = [
   ]),
 ]
 
-/** A transaction that loses against another one must fail, and leave none of its rows. */
+/** A transaction that loses a conflict must fail and leave none of its rows. */
 const RACES: readonly Plan[] = [
   planOfSessions([
     ['a', 'CREATE TABLE t AS SELECT 0 AS i'],
@@ -215,10 +222,10 @@ const PREPARED: readonly Statement[] = [
   ALL_COLUMNS,
 ]
 
-/** If one answer in fifty is wrong, 150 reads get a wrong one with a probability of 95 %. */
+/** If one result in fifty is wrong, 150 reads catch it with 95% probability. */
 const COUNTER_ROUNDS = 150
 
-/** Workloads seldom send a query again after its answer has changed, and only that shows a stale cache. */
+/** Detects a stale cache by repeating a query after its result has changed, which workloads rarely do. */
 const COUNTER: readonly Statement[] = [
   statement('CREATE TABLE t AS SELECT 0 AS i'),
   ...Array.from({ length: COUNTER_ROUNDS }, () => [
@@ -241,7 +248,7 @@ function typeQuestions(): readonly Statement[] {
   })
 }
 
-/** The further lists have all boundary values at once, so they are not small. */
+/** Checks the remaining boundary values. Lists are skipped, because their remaining values are large. */
 function furtherValues(): readonly Statement[] {
   return PROBED_TYPES.filter(({ type }) => type.id !== 'LIST').flatMap(({ type, edges }) =>
     edges

@@ -5,7 +5,7 @@ export interface WrongValueExample {
   readonly hex?: string
 }
 
-/** The results for one type sent in one way. All counts are numbers of values. */
+/** The results for one type and one transfer method. All counts are numbers of values. */
 export interface MatrixCell {
   readonly way: string
   readonly notApplicable?: string
@@ -42,13 +42,16 @@ export interface MatrixReport extends ProbeReportHeader {
   readonly valuesPerType: number
   readonly rows: readonly MatrixRow[]
   readonly unprobed: readonly string[]
-  /** Where the endpoint was lost: at which type, and why. The rows are those before it. */
+  /** If the endpoint was lost: at which type, and why. `rows` has the types before that one. */
   readonly ended?: string
 }
 
 export type CellState = 'right' | 'lossy' | 'wrong' | 'refused' | 'not-applicable'
 
-/** One wrong value makes the cell wrong. It takes a majority to be refused: even an endpoint without the type may accept NULL. */
+/**
+ * One wrong value makes a cell wrong. `refused` takes a majority, because an endpoint without the
+ * type may still accept NULL.
+ */
 export function stateOf(cell: MatrixCell): CellState {
   const isAsked = cell.same + cell.lossy + cell.wrong + cell.refused > 0
   if (cell.notApplicable !== undefined || !isAsked) return 'not-applicable'

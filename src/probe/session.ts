@@ -5,21 +5,24 @@ import { isSuccess, type Outcome, type Reply } from '../model/outcome.js'
 import { type Statement, statement } from '../model/statement.js'
 import type { Scope, Session, Target } from '../model/target.js'
 
-/** The time limit for one statement. The questions are so small that a longer wait means no answer. */
+/** The time limit for one statement. Probe statements are so small that a longer wait means a hang. */
 const TIMEOUT_MS = 10_000
 
-/** Before each attempt to reconnect: a cluster may be restarting a node. After the last one the endpoint is lost. */
+/**
+ * The delay before each reconnect attempt, since a cluster may be restarting a node. After the last
+ * one, the endpoint is lost.
+ */
 const RETRY_WAITS_MS = [0, 200, 1000, 3000]
 
 const STATEMENT_SHOWN_MAX = 300
 
-/** A session in a schema. If an answer costs it the connection, the next question opens another one. */
+/** A session in one schema. If it loses its connection, the next statement reconnects. */
 export class ProbeSession {
-  /** The last statement that lost its connection, or whose answer left it in an unknown state. */
+  /** The last statement that lost the connection or left it in an unknown state. */
   private lostAt: Statement | undefined
   private session: Session | undefined
 
-  /** For a schema that somebody else creates and drops. */
+  /** Use the constructor if the caller creates and drops the schema. */
   constructor(
     readonly target: Target,
     readonly scope: Scope,
@@ -47,7 +50,7 @@ export class ProbeSession {
     return reply
   }
 
-  /** Returns the last outcome of a statement, or of several: the first that fails is the last. Throws like `reply`. */
+  /** Sends statements until one fails, and returns the last outcome. Throws like `reply`. */
   async ask(...questions: readonly (Statement | string)[]): Promise<Outcome> {
     let last: Outcome = { kind: 'done', affected: undefined }
     for (const question of questions) {

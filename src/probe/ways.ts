@@ -34,7 +34,10 @@ export type ValueAnswer =
   | { readonly kind: 'value'; readonly cells: Row; readonly column: Column }
   | Exclude<Outcome, { kind: 'rows' | 'done' }>
 
-/** Queries all items at once, or else each half, down to the failing value. `more`: columns made from the value `v`. */
+/**
+ * Queries all items in one statement, and bisects on failure to find the failing value. `more` adds
+ * columns computed from the value `v`.
+ */
 export async function answersOf(
   session: ProbeSession,
   way: TransferMethod,

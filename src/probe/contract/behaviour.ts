@@ -16,7 +16,10 @@ export interface ContractSubject {
   readonly profile: Profile
 }
 
-/** Runs an example on the endpoint and compares. Only one that loses the connection twice is blamed for that. */
+/**
+ * Runs an example on the endpoint and compares it with the reference. It is blamed for a lost
+ * connection only if that happens twice.
+ */
 export async function behaviourOf(
   example: FeatureExample,
   reference: ExampleResult,
@@ -32,7 +35,10 @@ export async function behaviourOf(
   }
 }
 
-/** What DuckDB says where a statement needs the database for itself. That tells of the moment, not of the endpoint. */
+/**
+ * DuckDB's error for a statement that needs exclusive access. It is transient, and says nothing
+ * about the endpoint.
+ */
 const OTHERS_ACTIVE = /\bthere are other (?:write )?transactions active\b/i
 const OTHERS_IN_THE_WAY =
   'other sessions of the server have open transactions; ask again when they have ended'
@@ -149,7 +155,10 @@ function wrongError(failure: Failure): string | undefined {
 
 type StateAfterRefusal = Awaited<ReturnType<typeof stateAfter>>
 
-/** If a transaction was open, its changes are rolled back and need no check. */
+/**
+ * Inspects the session after a rejected statement. An open transaction is rolled back, so its
+ * changes need no check.
+ */
 async function stateAfter(
   example: FeatureExample,
   session: ProbeSession,
@@ -166,7 +175,10 @@ async function stateAfter(
   return { fault: undefined, contents: mayHaveChanged ? await contentsOf(session) : undefined }
 }
 
-/** The setup of a refused example is run alone in another schema, and both schemas must then be equal. */
+/**
+ * Whether a rejected example changed anything. It runs the setup alone in a second schema and
+ * compares the two.
+ */
 async function hasChanged(
   { setup, undo }: FeatureExample,
   side: Side,
@@ -188,7 +200,7 @@ async function hasChanged(
 const TABLES = `SELECT table_schema, table_name FROM information_schema.tables
   WHERE table_schema LIKE '\${schema}%' ORDER BY 1, 2`
 
-/** All objects in a schema with their contents, as one text; undefined if the endpoint cannot report them. */
+/** Serializes all objects in a schema with their contents. Undefined if the endpoint cannot list them. */
 async function contentsOf(session: ProbeSession): Promise<string | undefined> {
   const nodes = await session.target.state(session.scope)
   if (nodes.every((node) => node.kind === 'state'))

@@ -25,7 +25,10 @@ export type FunctionCalls = (name: string) => readonly string[]
 
 export type QueryReference = (sql: string) => Promise<Outcome>
 
-/** The types of the reference, each under every name that it has, and its functions with all overloads of a name as one. */
+/**
+ * Lists the reference's types and functions as features: one per type alias, and one per function
+ * name across overloads.
+ */
 export async function catalogFeatures(
   ask: QueryReference,
   functionCalls: FunctionCalls,
@@ -65,7 +68,7 @@ async function listed<T>(ask: QueryReference, query: string): Promise<readonly T
   return outcome.rows.map(([text]) => JSON.parse(text ?? 'null') as T)
 }
 
-/** The first call that works on the reference, preferably one that returns a value other than NULL. */
+/** Finds the first call that works on the reference, preferring one that does not return NULL. */
 async function callOf(
   called: CatalogFunction,
   { ask, functionCalls }: { readonly ask: QueryReference; readonly functionCalls: FunctionCalls },
@@ -111,7 +114,7 @@ export interface CatalogFunction {
   readonly stability: string | null
 }
 
-/** Given to every parameter of functions of which no better arguments are known. */
+/** Fallback arguments for functions without a known call. Each is tried for all parameters. */
 const ANY_VALUES = ['1', "'[1, 2]'", '[1, 2]', "TIMESTAMP '2024-02-29 12:34:56'", 'NULL'] as const
 
 /** Statements that may call the function. DuckDB decides which of them are valid. */
@@ -136,7 +139,7 @@ export function candidateCalls(
   ]
 }
 
-/** Type names that PostgreSQL has, too, with a text that has the same meaning there. */
+/** Type names that PostgreSQL also has, with a value that means the same in both. */
 const SHARED: Readonly<Record<string, string>> = { bytea: 'duck', oid: '42' }
 
 export interface CatalogType {
@@ -151,7 +154,7 @@ export function typeExample({ name, logical }: CatalogType): Feature['example'] 
   const wanted = key === 'json' ? 'JSON' : logical
   const probed = PROBED_TYPES.find(({ type }) => typeKey(type).replaceAll('"', '') === wanted)
   if (!probed) return { notAsked: 'goldeneye knows no value of it' }
-  // Only DuckDB reads its own texts of years before Christ.
+  // Only DuckDB can parse its own format for BC dates.
   const value = probed.edges.find((one) => typeof one !== 'string' || !one.includes('(BC)')) ?? null
   const text = SHARED[key] ?? value
   if (typeof text !== 'string' || probed.type.id === 'ENUM')

@@ -47,7 +47,10 @@ export const CHANGES: FeatureExamples = {
   }),
 }
 
-/** A run does not ask these: it writes no file on a server, and would read whichever `t.csv` is there. */
+/**
+ * Only the probe tests these. A run writes no files on a server, and would read any `t.csv` that
+ * happens to exist.
+ */
 export const FILES: FeatureExamples = {
   ...onTable(
     T,

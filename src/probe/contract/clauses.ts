@@ -8,11 +8,12 @@ const U = "(VALUES (2, 'x'), (3, 'y')) AS u(i, w)"
 const QUARTERS = '(VALUES (1, 10, 20), (2, 30, 40)) AS q(id, q1, q2)'
 
 /**
- * Examples of query clauses. They only read the values that they contain. Choose rows that tell a clause from a similar one, such as
- * EXCEPT from EXCEPT ALL: a server that translates SQL may take one for the other.
+ * Examples of query clauses, which read only inline values. Choose rows that distinguish a clause
+ * from a similar one, such as EXCEPT from EXCEPT ALL, because a server that translates SQL may
+ * confuse them.
  */
 export const CLAUSES: FeatureExamples = texts({
-  // rows and their order
+  // Rows and their order
   'SELECT without FROM': "SELECT 42 AS i, 'duck' AS v",
   'SELECT without FROM and an alias in front': 'SELECT answer: 42',
   'SELECT of an earlier alias': 'SELECT 6 AS six, six * 7 AS answer',
@@ -33,7 +34,7 @@ export const CLAUSES: FeatureExamples = texts({
   'USING SAMPLE': `SELECT v FROM ${T} USING SAMPLE 2 ROWS`,
   TABLESAMPLE: `SELECT v FROM ${T} TABLESAMPLE reservoir(2 ROWS)`,
 
-  // columns
+  // Columns
   'SELECT * EXCLUDE': `SELECT * EXCLUDE (v) FROM ${T}`,
   'SELECT * REPLACE': `SELECT * REPLACE (i + 1 AS i) FROM ${T}`,
   'SELECT * RENAME': `SELECT * RENAME (v AS letter) FROM ${T}`,
@@ -45,7 +46,7 @@ export const CLAUSES: FeatureExamples = texts({
   'SELECT of a whole row': `SELECT u FROM ${U}`,
   'star of a struct': "SELECT s.* FROM (SELECT {'a': 1, 'b': 'x'} AS s)",
 
-  // groups
+  // Grouping
   'GROUP BY': `SELECT country, sum(amount) AS v FROM ${SALES} GROUP BY country`,
   'GROUP BY ALL': `SELECT country, sum(amount) AS v FROM ${SALES} GROUP BY ALL`,
   'GROUP BY a number': `SELECT country, sum(amount) AS v FROM ${SALES} GROUP BY 1`,
@@ -65,7 +66,7 @@ export const CLAUSES: FeatureExamples = texts({
   UNPIVOT: `UNPIVOT ${QUARTERS} ON q1, q2 INTO NAME quarter VALUE amount`,
   'UNPIVOT in FROM': `SELECT * FROM (SELECT * FROM ${QUARTERS}) UNPIVOT (amount FOR quarter IN (q1, q2))`,
 
-  // windows
+  // Windows
   'OVER (PARTITION BY ... ORDER BY ...)': `SELECT year, country, sum(amount) OVER (PARTITION BY country ORDER BY year) AS v FROM ${SALES}`,
   'ROWS BETWEEN':
     'SELECT i, sum(i) OVER (ORDER BY i ROWS BETWEEN 1 PRECEDING AND CURRENT ROW) AS v FROM (VALUES (1), (2), (3)) AS t(i)',
@@ -83,7 +84,7 @@ export const CLAUSES: FeatureExamples = texts({
     'SELECT i, row_number() OVER w AS n FROM (VALUES (1), (2)) AS t(i) WINDOW w AS (ORDER BY i DESC)',
   QUALIFY: `SELECT year, country FROM ${SALES} QUALIFY row_number() OVER (PARTITION BY country ORDER BY year DESC) = 1`,
 
-  // joins and subqueries
+  // Joins and subqueries
   'INNER JOIN': `SELECT v, w FROM ${T} JOIN ${U} ON t.i = u.i`,
   'LEFT JOIN': `SELECT v, w FROM ${T} LEFT JOIN ${U} ON t.i = u.i`,
   'RIGHT JOIN': `SELECT v, w FROM ${T} RIGHT JOIN ${U} ON t.i = u.i`,
@@ -101,7 +102,7 @@ export const CLAUSES: FeatureExamples = texts({
   'ANY of a subquery': `SELECT v FROM ${T} WHERE i = ANY (SELECT i FROM ${U})`,
   'IN of rows': `SELECT v FROM ${T} WHERE (i, v) IN ((1, 'a'), (2, 'c'))`,
 
-  // sets of rows, and WITH
+  // Set operations and CTEs
   UNION: 'SELECT 1 AS i UNION SELECT 1 UNION SELECT 2',
   'UNION ALL': 'SELECT 1 AS i UNION ALL SELECT 1',
   'UNION BY NAME': "SELECT 1 AS i, 'a' AS v UNION BY NAME SELECT 'b' AS v",
@@ -117,7 +118,7 @@ export const CLAUSES: FeatureExamples = texts({
   'WITH RECURSIVE ... USING KEY':
     'WITH RECURSIVE n(k, i) USING KEY (k) AS (SELECT 1, 1 UNION SELECT k, i + 1 FROM n WHERE i < 4) SELECT * FROM n',
 
-  // expressions
+  // Expressions
   CASE: `SELECT v, CASE WHEN i > 1 THEN 'many' ELSE 'few' END AS n FROM ${T}`,
   'CAST with ::': "SELECT '42'::INTEGER AS v",
   TRY_CAST: "SELECT TRY_CAST('duck' AS INTEGER) AS v",

@@ -23,7 +23,7 @@ const TONES: Readonly<Record<FeatureBehaviour, TextColour>> = {
   'not asked': 'soft',
 }
 
-/** The behaviours that are explained, the gravest first. */
+/** The behaviors that the report explains, most severe first. */
 const EXPLAINED = ['refused badly', 'differs', 'refused', 'not asked'] as const
 
 export function contractDocument(report: ContractReport): ProbeDocument {
@@ -110,7 +110,7 @@ function findingsOf(features: readonly FeatureResult[]): readonly ProbeFinding[]
     })
 }
 
-/** The reason without what concerns a single feature, so that one cause has one line and another cause is not hidden in it. */
+/** Generalizes a reason by dropping feature-specific details, so that features group by cause. */
 function generalReason({ because, differsIn, subject = '' }: FeatureResult): string | undefined {
   if (differsIn === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
   if (differsIn !== 'value') return because && omitColumnName(because)
@@ -118,7 +118,7 @@ function generalReason({ because, differsIn, subject = '' }: FeatureResult): str
   return type ? `a value of type ${type} is not in PostgreSQL's text format` : 'another value'
 }
 
-/** An error message without what concerns a single feature: quoted names, values, calls, and its own name. */
+/** Generalizes an error message by masking quoted names, values, calls and the feature's own name. */
 function generalError(error: string, name: string): string {
   const shape = error
     .replaceAll(/"[^"]*"|'[^']*'|`[^`]*`/g, '…')

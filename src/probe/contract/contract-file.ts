@@ -54,7 +54,7 @@ function entryOf({ behaviour, differsIn, example }: FeatureResult): ContractEntr
   }
 }
 
-/** Sorted, with a line for each feature and nothing that changes from run to run. */
+/** Prints a contract for version control: sorted, one line per feature, and stable between runs. */
 export function printContract({ endpoint, reference, features }: ContractFile): string {
   const kinds = FEATURE_KINDS.flatMap((kind) => {
     const named = features[kind]

@@ -10,15 +10,18 @@ export const FEATURE_KINDS = [
 export type FeatureKind = (typeof FEATURE_KINDS)[number]
 
 export interface FeatureExample {
-  /** In SQL that most servers support. If one of these fails, the example says nothing about the feature itself. */
+  /**
+   * Written in SQL that most servers support. If the setup fails, the example says nothing about
+   * the feature itself.
+   */
   readonly setup?: readonly string[]
   readonly sql: string
-  /** A statement sent afterwards. Whether it succeeded can be seen in the result of `shows`. */
+  /** A follow-up statement. Its success or failure is visible in the result of the `shows` query. */
   readonly tries?: string
   readonly shows?: string
   /** Removes what might outlive the session, on servers that reuse sessions or misunderstand DETACH. */
   readonly undo?: readonly string[]
-  /** Why only success and the columns' names and types are compared; undefined if the whole answer is compared. */
+  /** If set, only success and the column names and types are compared, for this reason. */
   readonly looseBecause?: string
 }
 
@@ -32,7 +35,7 @@ export type FeatureExamples = Readonly<Record<string, Feature['example']>>
 
 type Texts = Readonly<Record<string, string>>
 
-/** Examples that are one statement each, in a place where `setup` was run. */
+/** Builds single-statement examples with a shared setup. */
 export function texts(all: Texts, setup?: readonly string[]): FeatureExamples {
   const examples = Object.entries(all).map(([name, sql]) => [
     name,
@@ -45,7 +48,10 @@ export const T = [
   "CREATE TABLE t AS SELECT * FROM (VALUES (1, 'a'), (2, 'b'), (3, 'c')) AS r(i, v)",
 ] as const
 
-/** Examples whose effect is in the rows of the table t; behind a semicolon is what is tried before they are read. */
+/**
+ * Builds examples whose effect is visible in table t. The text after `; ` becomes the follow-up
+ * statement.
+ */
 export function onTable(
   setup: readonly string[] | undefined,
   all: Texts,
@@ -58,7 +64,7 @@ export function onTable(
   return Object.fromEntries(examples)
 }
 
-/** All statements that a person has to run, in a schema of their own, to see the behaviour. */
+/** Returns the script that reproduces the behavior in an empty schema. */
 export function scriptOf({ setup = [], sql, tries, shows }: FeatureExample): string {
   return [...setup, sql, tries, shows]
     .flatMap((one) => (one === undefined ? [] : `${one};`))

@@ -3,7 +3,7 @@ import { type FeatureExamples, T } from './feature.js'
 const MOODS = ["CREATE TYPE mood AS ENUM ('sad', 'ok', 'happy')"] as const
 const IDS = ['CREATE SEQUENCE ids'] as const
 
-/** Hand-written calls of functions that need more than arguments. */
+/** Explicit calls for functions that need setup or special arguments. */
 export const OWN_CALLS: FeatureExamples = {
   '<->': { sql: 'SELECT [1, 2, 3] <-> [1, 2, 5] AS v' },
   '<=>': { sql: 'SELECT [1, 2, 3] <=> [1, 2, 5] AS v' },
@@ -26,7 +26,7 @@ export const OWN_CALLS: FeatureExamples = {
 const NAMES_A_TABLE = 'it names a table in a way in which no schema can stand before it'
 const OF_THE_SERVER = 'what it lists is of the server'
 
-/** The same for table functions. */
+/** Explicit calls for table functions. */
 export const OWN_TABLE_CALLS: FeatureExamples = {
   check_peg_parser: { sql: "SELECT * FROM check_peg_parser('SELECT 42')" },
   duckdb_logs: { sql: 'SELECT * FROM duckdb_logs() LIMIT 0', looseBecause: OF_THE_SERVER },

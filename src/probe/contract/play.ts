@@ -3,7 +3,7 @@ import type { Scope, Target } from '../../model/target.js'
 import { lastOf, ProbeSession } from '../session.js'
 import type { FeatureExample } from './feature.js'
 
-/** One side of the probe. Examples that change nothing share one schema; every other one gets a schema of its own. */
+/** One side of the probe. Read-only examples share a schema, and every other example gets its own. */
 export class Side {
   private shared: ProbeSession | undefined
 
@@ -39,7 +39,10 @@ export class Side {
   }
 }
 
-/** Tries what fails again in a new session: a database cannot be detached while the session uses it. */
+/**
+ * Runs the cleanup statements. Failed ones are retried in a new session, because a database in use
+ * cannot be detached.
+ */
 async function undo(session: ProbeSession, statements: readonly string[]): Promise<void> {
   const failed: string[] = []
   for (const one of statements) if (!isSuccess(await session.ask(one))) failed.push(one)
@@ -52,7 +55,7 @@ export function changes({ setup, shows }: FeatureExample): boolean {
 }
 
 export interface ExampleResult {
-  /** The answer to the example's statement, or to the statement of its setup that failed. */
+  /** The outcome of the example's statement, or of the setup statement that failed. */
   readonly answer: Outcome
   /** The error that the endpoint sent before it closed the connection. */
   readonly said?: string

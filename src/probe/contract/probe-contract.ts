@@ -99,7 +99,7 @@ async function askAll(
       // Prepares the next feature on the reference while the endpoint answers.
       const next = wanted[at + 1]
       ahead = next && prepare(next)
-      ahead?.catch(() => undefined) // Whoever awaits it gets the error.
+      ahead?.catch(() => undefined) // The error surfaces when the promise is awaited.
       const answered = await resultOf(prepared, subject)
       features.push(answered)
       onFeature?.(answered, features.length, wanted.length)
@@ -126,7 +126,7 @@ async function resultOf(
   return { kind, name, example: script, ...details }
 }
 
-/** A schema or database of the example, whose name the guard has replaced. */
+/** Matches the placeholder that the guard has substituted for a schema, database or folder name. */
 const PLACED = /"?\$\{(?:schema|db|dir):([a-z0-9_]+)\}"?/g
 
 function inOwnNames(details: BehaviourDetails): BehaviourDetails {

@@ -2,7 +2,10 @@ import type { MismatchKind } from '../../model/verdict.js'
 import type { ProbeReportHeader } from '../report.js'
 import type { FeatureKind } from './feature.js'
 
-/** `refused`: an error, and nothing else happens. `refused badly`: a wrong error, a lost session, or a change all the same. */
+/**
+ * `refused`: a clean error without side effects. `refused badly`: the wrong error, a lost session,
+ * or a change despite the error.
+ */
 export const BEHAVIOURS = ['same', 'differs', 'refused', 'refused badly', 'not asked'] as const
 
 export type FeatureBehaviour = (typeof BEHAVIOURS)[number]
@@ -13,7 +16,7 @@ export interface FeatureResult {
   readonly behaviour: FeatureBehaviour
   readonly example?: string
   readonly differsIn?: MismatchKind | 'effect'
-  /** One sentence: the difference, what is wrong with a refusal, or why the feature was not tested. */
+  /** One sentence: the difference, what is wrong with a rejection, or why the feature was not tested. */
   readonly because?: string
   readonly error?: string
   readonly reference?: string

@@ -27,7 +27,7 @@ function need(
   return { group: 'commits', what, consequence, state: isThere ? 'there' : 'missing', seen }
 }
 
-/** After this time a writer that is blocked by another one's key has started to wait. */
+/** After this time, a writer that conflicts on a key is assumed to be blocked. */
 const BEGINS_TO_WAIT_MS = 300
 
 /** Two clients write the same snapshot id: once after the other has committed, and once before either commits. */
@@ -90,7 +90,10 @@ async function writeAfterCommit({ a, b, begin }: Clients): Promise<Outcome> {
   return lost
 }
 
-/** Both write, then both commit. Where writers of a key block each other, the second one waits for the first one's commit. */
+/**
+ * Both clients write, then both commit. If writers of a key block each other, the second waits for
+ * the first commit.
+ */
 async function writeAtOnce({ a, b, begin }: Clients): Promise<Outcome> {
   await a.ask(begin, LATEST)
   await b.ask(begin, LATEST)

@@ -9,14 +9,17 @@ import { commitNeeds } from './commits.js'
 import { postgresNeeds } from './postgres.js'
 
 export interface DuckLakeRequirement {
-  /** Who has it: every client that commits, or DuckDB's postgres extension, which `ducklake:postgres:` uses. */
+  /**
+   * Who needs it: every client that commits, or DuckDB's postgres extension, which
+   * `ducklake:postgres:` uses.
+   */
   readonly group: 'commits' | 'postgres'
   readonly what: string
-  /** `other`: there are two valid behaviours, the endpoint has one of them, and clients support both. */
+  /** `other`: there are two valid behaviors, the endpoint has one of them, and clients support both. */
   readonly state: 'there' | 'missing' | 'other'
   readonly seen: string
   readonly consequence: string
-  /** The statement with which a user of DuckDB makes the client do without it; undefined where there is none. */
+  /** A DuckDB setting that removes the client's need for it, if there is one. */
   readonly setting?: string
 }
 
@@ -42,7 +45,7 @@ export type DuckLakeFitness =
   /** The endpoint does not allow as many simultaneous connections as the test needs. */
   | { readonly kind: 'not asked'; readonly because: string }
 
-/** Does what DuckLake clients do: two of them send some fifty statements in a schema of the caller. Throws TargetLost. */
+/** Imitates two DuckLake clients with about fifty statements in the caller's schema. Throws TargetLost. */
 export async function fitnessOf(target: Target, scope: Scope): Promise<DuckLakeFitness> {
   const [a, b] = [new ProbeSession(target, scope), new ProbeSession(target, scope)]
   try {

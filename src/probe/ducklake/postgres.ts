@@ -9,13 +9,13 @@ interface ExtensionNeed {
   /** The endpoint passes if all of these succeed and the last returns at least `rowsMin` rows. */
   readonly asks: readonly (string | Statement)[]
   readonly rowsMin?: number
-  /** What the extension does by itself where the endpoint refuses. */
+  /** The extension's automatic fallback if the endpoint rejects this. */
   readonly instead?: string
-  /** What the user of the client can set where the endpoint refuses. */
+  /** A client setting that works around a rejection. */
   readonly setting?: ClientSetting
 }
 
-/** A setting of the extension that makes it ask for something else, which has to return a row. */
+/** An extension setting, and the query that the extension then sends instead. The query must return a row. */
 interface ClientSetting {
   readonly sql: string
   readonly asks: string
@@ -30,13 +30,13 @@ FROM information_schema.columns JOIN information_schema.schemata ON table_schema
 WHERE table_schema = '\${schema}' AND table_name = 'ge_snapshot'`,
 }
 
-/** Two names that begin with this are one to a server that cuts them. */
+/** Two names with this prefix collide on a server that truncates identifiers at 63 bytes. */
 const LONG = 'c'.repeat(63)
 
 const TEMPORARY = (name: string) =>
   `CREATE LOCAL TEMPORARY TABLE ${name} (a BIGINT, place VARCHAR) ON COMMIT DROP`
 
-/** What the extension reads when it attaches, unless it is told to read information_schema. */
+/** The catalogs that the extension reads on ATTACH, unless it is set to use information_schema. */
 const CATALOGS: readonly ExtensionNeed[] = [
   {
     what: 'pg_class, pg_namespace, pg_attribute, pg_type',

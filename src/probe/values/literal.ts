@@ -2,7 +2,10 @@ import { textLiteral } from '../../sql/parameters.js'
 import { type DuckType, typeKey } from '../../types/duck-type.js'
 import { sharedKind } from '../../types/sql-types.js'
 
-/** Text that DuckDB casts to the type, the elements of a list, or an expression for what no text says. */
+/**
+ * Text that DuckDB casts to the type, the elements of a list, or a SQL expression for a value
+ * without a text form.
+ */
 export type ProbeValue = null | string | readonly ProbeValue[] | { readonly sql: string }
 
 export type SqlDialect = 'duckdb' | 'postgres'
@@ -34,7 +37,10 @@ function childOf(type: DuckType): DuckType {
   return type.id === 'LIST' || type.id === 'ARRAY' ? type.child : type
 }
 
-/** The type as written in a CAST; undefined where it cannot be, such as a struct without field names in DuckDB. */
+/**
+ * Returns the type's name for a CAST. Undefined if it has none, such as a DuckDB struct with
+ * unnamed fields.
+ */
 export function typeSql(type: DuckType, dialect: SqlDialect): string | undefined {
   if (type.id === 'LIST' || type.id === 'ARRAY') {
     const child = typeSql(type.child, dialect)

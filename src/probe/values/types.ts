@@ -13,7 +13,7 @@ export interface ProbedType {
   readonly random: (dice: Dice) => ProbeValue
 }
 
-/** A type with the values that workloads store in it, behind the ones given here. */
+/** Builds a probed type from the given values, followed by those that workloads use. */
 function scalar(column: ScalarType | string, ...first: readonly string[]): ProbedType {
   const { name, edges, ordinary } = typeof column === 'string' ? columnType(column) : column
   const type = parseDuckType(name)
@@ -107,7 +107,10 @@ function nested(name: string): ProbedType {
 
 const ITEMS_MAX = 4
 
-/** Lists of one ordinary element, of none, of NULL, and of all boundary values. With `size`, arrays of that many. */
+/**
+ * Builds a list type with four shapes: one ordinary element, empty, one NULL, and all boundary
+ * values. With `size`, a fixed-size array.
+ */
 function list(child: ProbedType, size?: number): ProbedType {
   const { type, edges, random } = child
   const first = edges.slice(0, 1)
@@ -151,7 +154,7 @@ export function* valuesOf(probed: ProbedType, count: number, dice: Dice): Genera
     yield dice.chance(1, 16) ? null : probed.random(dice)
 }
 
-/** The types that a user means by a name: one type, or all of a kind such as `LIST`. Case does not matter. */
+/** Finds the types that match a name, ignoring case: one type, or a whole kind such as `LIST`. */
 export function probedTypesNamed(name: string): readonly ProbedType[] {
   const wanted = name.toUpperCase()
   return PROBED_TYPES.filter(

@@ -10,7 +10,10 @@ const BITS: Readonly<Record<string, number>> = {
 }
 const BIGNUM_DIGITS = 60
 
-/** Draws from all values of a type, where workloads store small ones only; undefined for a type without this difference. */
+/**
+ * Returns a generator for the type's full range, as workloads store only small values. Undefined if
+ * theirs is enough.
+ */
 export function wholeRange(type: DuckType): ((dice: Dice) => string) | undefined {
   const key = typeKey(type)
   const bits = BITS[key.replace(/^U/, '')]
@@ -41,7 +44,7 @@ function decimal(dice: Dice, width: number, scale: number): string {
   return `${dice.pick(['', '-'])}${digits.slice(0, point)}${fraction}`
 }
 
-/** The number that random bits are; a short decimal where they are none. */
+/** Interprets random bits as a float. Falls back to a short decimal for NaN and infinity. */
 function float(dice: Dice, read: (view: DataView) => number): string {
   const view = new DataView(new ArrayBuffer(8))
   for (const at of [0, 4]) view.setUint32(at, dice.below(2 ** 32))

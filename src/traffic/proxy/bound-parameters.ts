@@ -10,7 +10,7 @@ import type { Bind } from '../../wire/server/frontend-message.js'
 /** DuckDB's widest DECIMAL. */
 const DIGITS_MAX = 38
 
-/** The parameters of a Bind. `oids`: declared or described types; 0 or nothing where neither is known. */
+/** Decodes the parameters of a Bind. `oids` are the declared or described types; 0 or missing if unknown. */
 export function tracedParameters(
   { parameters, parameterFormats }: Pick<Bind, 'parameters' | 'parameterFormats'>,
   oids: readonly number[],
@@ -18,7 +18,7 @@ export function tracedParameters(
   return parameters.map((bytes, index) => {
     const format = parameterFormats.length === 1 ? parameterFormats[0] : parameterFormats[index]
     const oid = oids[index] ?? 0
-    // One character for each byte, as the readers of values expect it.
+    // The value readers expect one character per byte.
     const cell = bytes === null ? null : bytes.toString('latin1')
     const declared = oid === OID.unknown ? 0 : oid
     if (cell === null) return nullOf(declared)
@@ -45,7 +45,7 @@ function textParameter(cell: string, oid: number): TracedParameter {
 
 function binaryParameter(cell: string, oid: number): TracedParameter {
   const known = pgTypeOf(oid)
-  // Nobody said what the bytes are. Drivers send their byte strings like that.
+  // The type is undeclared, which is how drivers send byte strings.
   if (oid === 0) return { hex: hexOf(cell) }
   if (!known) return { hex: hexOf(cell), oid }
   const number = known.kind === 'numeric' && !known.isArray
@@ -59,13 +59,13 @@ function binaryParameter(cell: string, oid: number): TracedParameter {
 }
 
 interface Shape {
-  /** How deep the lists are. */
+  /** The number of array dimensions. */
   readonly depth: number
   /** A number as text, which decides the width of a DECIMAL. */
   readonly digits: string
 }
 
-/** DuckDB's name of PostgreSQL's type; undefined where it has none, or where the value does not fit. */
+/** Maps a PostgreSQL type to DuckDB's name. Undefined if there is none, or if the value does not fit. */
 function duckName({ kind, isArray }: OidType, { depth, digits }: Shape): string | undefined {
   const names: Readonly<Record<string, string>> = { ...NAMES_BY_KIND, jsonb: 'JSON' }
   // The elements of a list of numerics may have different widths, so the list is left to the server.
@@ -81,7 +81,7 @@ function decimalFor(text: string): string | undefined {
   return `DECIMAL(${width},${fraction.length})`
 }
 
-/** The text that DuckDB casts to the type. Only that of a BLOB is not the canonical one. */
+/** Converts a canonical value to text that DuckDB can cast to the type. Only BLOB needs a change. */
 function duckText(type: string | undefined, canonical: string): string {
   return type === 'BLOB' ? canonical.slice(2).replaceAll(/../g, '\\x$&') : canonical
 }

@@ -6,10 +6,13 @@ const HEADER_BYTES = 5
 const AUTHENTICATION = 'R'.charCodeAt(0)
 const SASL = 10
 const BINDING = 'SCRAM-SHA-256-PLUS'
-/** A message before the login that is longer than this is passed on as it is. */
+/** A longer message before login is forwarded unchanged. */
 const MESSAGE_BYTES_MAX = 10_000
 
-/** Takes SCRAM-SHA-256-PLUS from a server's offer: it needs the server's certificate, and the client sees another. */
+/**
+ * Removes SCRAM-SHA-256-PLUS from the server's offer. Channel binding needs the server's
+ * certificate, but the client sees the proxy's.
+ */
 export class ChannelBindingFilter {
   private held = Buffer.alloc(0)
   private isOver = false
@@ -22,7 +25,7 @@ export class ChannelBindingFilter {
     return /^p.{4}SCRAM-SHA-256.{5}y,/s.test(fromClient.toString('latin1'))
   }
 
-  /** What is to be sent of these bytes, and of those that were held back before. */
+  /** Returns the bytes to forward. An incomplete message is held back until the rest arrives. */
   pass(bytes: Buffer): Buffer {
     if (this.isOver) return bytes
     this.held = Buffer.concat([this.held, bytes])

@@ -7,7 +7,7 @@ const COPY_BYTES_MAX = 64 << 20
 
 export class CopyRecorder {
   private copy: { readonly text: LoggedText; readonly data: CopiedData } | undefined
-  /** The server waits for data. Until it has all of it, it ignores each Sync. */
+  /** Whether the server is waiting for COPY data. It ignores any Sync until the data ends. */
   isUnderWay = false
 
   constructor(
@@ -51,12 +51,12 @@ export class CopyRecorder {
   }
 }
 
-/** A line of the trace holds at most so much of the data. */
+/** The maximum amount of COPY data in one trace line. */
 const PIECE_BYTES = 64 << 10
-/** The next bytes show whether a character ends there. */
+/** The lookahead needed to find a character boundary. */
 const CHARACTER_BYTES_MAX = 4
 
-/** The data of one COPY FROM STDIN, in pieces that do not depend on how it was split into messages. */
+/** Splits the data of one COPY FROM STDIN into chunks that do not depend on its message boundaries. */
 class CopiedData {
   private readonly waiting: Buffer[] = []
   private size = 0
@@ -95,7 +95,7 @@ class CopiedData {
   }
 }
 
-/** The last end of a character of UTF-8 that is not behind `limit`. */
+/** Finds the last UTF-8 character boundary at or before `limit`. */
 function characterEnd(bytes: Buffer, limit: number): number {
   if (bytes.length <= limit) return bytes.length
   let end = limit

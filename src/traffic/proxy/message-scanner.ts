@@ -4,15 +4,21 @@ import { malformed } from '../../wire/server/protocol-error.js'
 const HEADER_BYTES = 5
 const LENGTH_BYTES = 4
 
-/** A message that was seen on its way. `isCut`: only the beginning of its body was kept. */
+/** A message observed in transit. `isCut` means that only the start of its body was kept. */
 export interface SeenMessage extends WireMessage {
   readonly isCut: boolean
 }
 
-/** At most so many bytes of a body, or `pieces` of it as they arrive, in messages of the same type. */
+/**
+ * How many body bytes to keep for a message type. With `pieces`, each fragment is delivered as a
+ * message when it arrives.
+ */
 export type KeptBytes = (type: string) => number | 'pieces'
 
-/** Reads messages from forwarded bytes, however they were split, and keeps no more than it is asked for. */
+/**
+ * Parses messages from forwarded bytes, however they are split, and buffers no more than
+ * `keptBytes` allows.
+ */
 export class MessageScanner {
   private readonly header = Buffer.alloc(HEADER_BYTES)
   private headerSize = 0
@@ -25,7 +31,7 @@ export class MessageScanner {
 
   constructor(private readonly keptBytes: KeptBytes) {}
 
-  /** Calls `see` for each message that is complete. Throws ProtocolError where the bytes are no messages. */
+  /** Calls `see` for each complete message. Throws ProtocolError if the bytes are not valid messages. */
   push(bytes: Buffer, see: (message: SeenMessage) => void): void {
     let at = 0
     while (at < bytes.length) {

@@ -4,20 +4,20 @@ import type { LoggedText, TraceLog } from './trace-log.js'
 export interface PreparedText {
   readonly name: string
   readonly sql: string
-  /** The types of its parameters, as the client declared them or the server described them; 0 where nobody did. */
+  /** The parameter types, as declared by the client or described by the server. 0 if unknown. */
   oids: readonly number[]
-  /** Those that the client has declared. */
+  /** The parameter types that the client declared. */
   readonly declared: readonly number[]
 }
 
 export interface Portal {
   readonly bind: Bind
   readonly statement: PreparedText | undefined
-  /** Set once it was executed. */
+  /** Set once the portal has been executed. */
   text?: LoggedText
-  /** The pages that did not end its rows. */
+  /** The number of fetches that ended with PortalSuspended. */
   pages: number
-  /** The server has more rows of it. */
+  /** Whether the server has more rows to return. */
   isSuspended: boolean
 }
 
@@ -38,7 +38,7 @@ export class Portals {
     this.byName.set(bind.portal, { bind, statement, pages: 0, isSuspended: false })
   }
 
-  /** A portal that ends after its first page was abandoned by the client. */
+  /** Drops a portal. If it is suspended after its first fetch, the trace records it as abandoned. */
   drop(name: string): void {
     const portal = this.byName.get(name)
     this.byName.delete(name)

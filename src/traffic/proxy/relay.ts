@@ -2,7 +2,10 @@ import type { Socket } from 'node:net'
 
 export type Onlooker = (bytes: Buffer) => void
 
-/** Sends on what one socket receives to another, at the speed of the slower one. `pass`: what is sent instead. */
+/**
+ * Forwards bytes from one socket to another, with backpressure. `look` observes them, and `pass`
+ * may transform them.
+ */
 export function relay(
   from: Socket,
   to: Socket,
@@ -17,7 +20,7 @@ export function relay(
   })
   from.on('end', () => to.end())
   from.on('error', () => undefined)
-  // What was received before is still sent.
+  // Flush what was already received before closing.
   from.on('close', () => to.destroySoon())
   from.resume()
 }

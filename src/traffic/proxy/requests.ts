@@ -2,9 +2,9 @@ import type { SeenMessage } from './message-scanner.js'
 import type { Portal, PreparedText } from './portals.js'
 import type { LoggedText } from './trace-log.js'
 
-/** What the server has yet to answer. */
+/** A client request that the server has not answered yet. */
 export type Request = Asked & {
-  /** Takes back what the recorder has made of it, if the server refuses or skips it. */
+  /** Reverts the recorder's state change, if the server rejects or skips the request. */
   readonly undo?: () => void
 }
 
@@ -20,12 +20,12 @@ function endsWithReady({ kind }: Request): boolean {
   return kind === 'query' || kind === 'sync' || kind === 'call'
 }
 
-/** The requests that are under way on one connection, in the order in which the server answers them. */
+/** The pending requests of one connection, in the order in which the server answers them. */
 export class Requests {
   private waiting: Request[] = []
 
   get current(): Request | undefined {
-    // Outside of a COPY the server drops its rows without an answer.
+    // Outside a COPY, the server discards COPY data without a response.
     while (this.waiting[0]?.kind === 'rows') this.waiting.shift()
     return this.waiting[0]
   }
@@ -45,14 +45,17 @@ export class Requests {
     return this.waiting.splice(0, at < 0 ? this.waiting.length : at + 1).at(-1)
   }
 
-  /** After an error: removes what the server will not look at, up to the next Sync. */
+  /** After an error: removes the requests that the server skips, up to the next Sync. */
   skip(): { readonly skipped: readonly Request[]; readonly isSynced: boolean } {
     const at = this.waiting.findIndex(endsWithReady)
     const skipped = this.waiting.splice(0, at < 0 ? this.waiting.length : at)
     return { skipped, isSynced: at >= 0 }
   }
 
-  /** What the client has sent already of the COPY that begins now. Until its end the server ignores each Sync. */
+  /**
+   * Removes the data that the client has already sent for the COPY that starts now, and any Sync
+   * within it, which the server ignores.
+   */
   takeRows(): readonly SeenMessage[] {
     const isLast = (one: Request) => one.kind === 'rows' && one.message.type !== 'd'
     const last = this.waiting.findIndex(isLast)

@@ -12,14 +12,14 @@ import { connectUpstream, listHosts, type Upstream } from './upstream.js'
 
 const CANCEL_HEADER_BYTES = 8
 
-/** Sees what passes between one client and the server, after it was forwarded. */
+/** Observes the bytes between one client and the server, after they have been forwarded. */
 export interface Onlooker {
   client(bytes: Buffer): void
   server(bytes: Buffer): void
-  /** The client asks, on another connection, to cancel what runs here. */
+  /** Called when a cancel request for this session arrives on another connection. */
   cancelled(): void
   closed(how: string): void
-  /** With which a client can cancel what runs here, in hexadecimal; the server sends it once. */
+  /** The session's cancel key from BackendKeyData, in hexadecimal. */
   readonly key: string | undefined
 }
 
@@ -33,13 +33,16 @@ export interface ProxyOptions {
   ) => Onlooker
   /** Sessions wait for this before they are forwarded. */
   readonly ready?: Promise<unknown>
-  /** Gets a sentence for the user. */
+  /** Reports a message to the user. */
   readonly say: (sentence: string) => void
   /** For TLS between clients and the proxy, in PEM. */
   readonly certificate?: { readonly cert: Buffer; readonly key: Buffer }
 }
 
-/** Stands between clients and a server, and forwards all bytes. An onlooker for each session sees them. */
+/**
+ * A proxy that forwards all bytes between clients and a server, and passes them to an observer per
+ * session.
+ */
 export class SessionProxy {
   private readonly clients = new Set<Socket>()
   private readonly sessions = new Map<Onlooker, ConnectionSettings>()
@@ -53,7 +56,7 @@ export class SessionProxy {
     this.listener = createServer(asTheyCome, (client) => this.accept(client))
   }
 
-  /** Throws the error of the system where the address cannot be used. */
+  /** Starts the proxy. Throws the system error if it cannot bind the address. */
   static async listen(
     address: { readonly host: string; readonly port: number },
     options: ProxyOptions,
@@ -105,7 +108,7 @@ export class SessionProxy {
         case 'tls':
           isRefused = !certificate || !isPlain
           client.write(isRefused ? 'N' : 'S')
-          // Bytes that came before the encryption could be somebody else's.
+          // Plaintext sent before the TLS handshake may have been injected by a third party.
           if (!isRefused && opening.hasMore) return this.refuse(client, 'sent more than it may')
           if (certificate && isPlain) client = await encrypted(client, certificate)
           break
@@ -158,7 +161,7 @@ export class SessionProxy {
     client.resume().end(bytesOf(noServer(`goldeneye: ${reason}`)))
   }
 
-  /** The client is told when there is no server, as a server would tell it. */
+  /** Connects to the server. On failure, sends the client an error response, as a server would. */
   private async reached(client: Socket): Promise<Upstream | undefined> {
     try {
       const server = await connectUpstream(this.options.endpoints)
@@ -195,7 +198,10 @@ export class SessionProxy {
     relay(client, server.socket, { look })
   }
 
-  /** What the server still answers after the client has left is seen, too. */
+  /**
+   * Notifies the observer only once the server's socket closes, so that it also sees responses sent
+   * after the client left.
+   */
   private noteEnd(client: Socket, server: Socket, onlooker: Onlooker): void {
     let first: string | undefined
     for (const [name, socket] of Object.entries({ client, server })) {
@@ -210,7 +216,7 @@ export class SessionProxy {
     })
   }
 
-  /** Sends the request on to the server that runs the session, and waits until that has taken it. */
+  /** Forwards a cancel request to the server that runs the session. */
   private async cancel(client: Socket, packet: Buffer): Promise<void> {
     const key = packet.toString('hex', CANCEL_HEADER_BYTES)
     const [onlooker, endpoint] = [...this.sessions].find(([session]) => session.key === key) ?? []
@@ -250,7 +256,7 @@ async function encrypted(
   const secure = new TLSSocket(socket, { isServer: true, cert, key, ALPNProtocols: [ALPN] })
   await new Promise<void>((resolve) => {
     secure.once('secure', () => resolve())
-    // The next reader notices that it is closed.
+    // After a failed handshake, the next read notices the closed socket.
     secure.once('close', () => resolve())
     secure.on('error', () => secure.destroy())
   })

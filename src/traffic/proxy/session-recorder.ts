@@ -12,16 +12,16 @@ import type { Onlooker } from './session-proxy.js'
 import { isReplication } from './startup.js'
 import type { LoggedText, NewText, TraceLog } from './trace-log.js'
 
-/** A longer text or parameter is not recorded. It is forwarded like any other. */
+/** A longer message is forwarded but not recorded. */
 const MESSAGE_BYTES_MAX = 64 << 20
 const ANSWER_BYTES_MAX = 1 << 20
 
-/** Passwords (p) are never kept. */
+/** Password messages (p) are never buffered. */
 const keptOfClient: KeptBytes = (type) => {
   if (type === 'd') return 'pieces'
   return 'QPBDEC'.includes(type) ? MESSAGE_BYTES_MAX : 0
 }
-/** Neither are rows. */
+/** Data rows are never buffered. */
 const keptOfServer: KeptBytes = (type) => ('tEZGK'.includes(type) ? ANSWER_BYTES_MAX : 0)
 
 export function recordSession(
@@ -36,7 +36,7 @@ export function recordSession(
 const QUERY_CANCELED = '57014'
 const AFTER_ERROR = 'was not executed, because a statement before it had failed'
 
-/** Writes to the trace what the client had executed. */
+/** Writes the statements that one client executes to the trace. */
 export class SessionRecorder implements Onlooker {
   private readonly fromClient = new MessageScanner(keptOfClient)
   private readonly fromServer = new MessageScanner(keptOfServer)
@@ -47,7 +47,10 @@ export class SessionRecorder implements Onlooker {
   private last: LoggedText | undefined
   /** After an error the server skips everything up to the next Sync. */
   private isSkipping = false
-  /** The letters of the client's messages since its last Execute, or since the last Sync before them. */
+  /**
+   * The type letters of the client's messages since its last Execute. A simple query resets them to
+   * a Sync.
+   */
   private letters = SYNCED
   private cancelAfterMs: number | undefined
   private isOver = false
@@ -88,7 +91,7 @@ export class SessionRecorder implements Onlooker {
     try {
       scanner.push(bytes, see)
     } catch (error) {
-      // Whatever it is, the application must not notice it.
+      // A recording error must never affect the application.
       const why = error instanceof Error ? error.message : String(error)
       this.closed(`not recorded from here on: ${why}`, true)
     }
@@ -157,7 +160,7 @@ export class SessionRecorder implements Onlooker {
     return { kind: 'close' }
   }
 
-  /** Gives a name to a statement, or to none. Returns how to take that back. */
+  /** Stores or deletes a named prepared statement. Returns a function that undoes this. */
   private keep(name: string, statement: PreparedText | undefined): () => void {
     const before = this.statements.get(name)
     const set = (one: PreparedText | undefined) =>
@@ -166,9 +169,9 @@ export class SessionRecorder implements Onlooker {
     return () => this.statements.get(name) === statement && set(before)
   }
 
-  /** A message that is not recorded still has an answer. */
+  /** Queues a message that cannot be recorded, because the server still responds to it. */
   private unread(type: string, why: string): void {
-    // What is bound or prepared by a text that was not read must not be taken for an earlier one.
+    // It may have replaced a statement or portal of unknown name, so forget them all.
     if (type === 'P') this.statements.clear()
     if (type === 'B') this.portals.dropAll()
     this.requests.push(this.requestedUnread(type, why))
@@ -194,7 +197,7 @@ export class SessionRecorder implements Onlooker {
     return this.last
   }
 
-  /** A further page of the same rows is no new statement. */
+  /** Records an Execute. A further fetch from the same portal is not a new statement. */
   private executed(message: Extract<FrontendMessage, { kind: 'execute' }>): Request {
     const portal = this.portals.get(message.portal)
     const how = { rowsMax: message.rowsMax, isSkipped: this.isSkipping, letters: this.letters }
@@ -263,7 +266,7 @@ export class SessionRecorder implements Onlooker {
     this.copy.end()
     const { current } = this.requests
     if (current?.kind === 'query') this.report(current.text, sqlstate)
-    // What fails at the Sync is the commit of what was executed before it.
+    // An error at Sync is a failed commit of the previous statement.
     else if (current?.kind === 'sync') this.report(this.last, sqlstate)
     else if (current && current.kind !== 'call') this.skipAfter(current, sqlstate)
   }
@@ -275,7 +278,7 @@ export class SessionRecorder implements Onlooker {
     const [first, ...others] = skipped.flatMap((one) => (one.kind === 'execute' ? [one.text] : []))
     if (first) this.report(first, sqlstate)
     else if (failed.kind === 'parse' && failed.statement) {
-      // The text was only prepared, and never executed.
+      // The statement failed to parse, so it was never executed.
       const { sql } = failed.statement
       this.report(this.send({ sql, delivery: 'extended', describe_only: true }), sqlstate)
     }
@@ -297,7 +300,10 @@ export class SessionRecorder implements Onlooker {
 }
 
 const SYNCED = 'S'
-/** How goldeneye itself sends a statement: behind a Sync, by Parse where it is new, Bind, Describe and Execute. */
+/**
+ * The sequence that goldeneye itself sends: after a Sync, an optional Parse, then Bind, Describe
+ * and Execute.
+ */
 const USUAL = /^SP?BDE$/
 
 interface Executed {
@@ -332,7 +338,7 @@ function declarationOf(params: readonly unknown[], oids: readonly number[]): { d
   return isDeclared.includes('0') ? { declared: isDeclared } : {}
 }
 
-/** An error of which only the beginning was kept still has its SQLSTATE there. */
+/** Adds terminators to a truncated error, so that the SQLSTATE near its start can still be parsed. */
 function withEnd(message: SeenMessage): SeenMessage {
   if (!message.isCut) return message
   return { ...message, body: Buffer.concat([message.body, Buffer.alloc(2)]) }

@@ -13,15 +13,18 @@ const KINDS: Readonly<Record<number, 'tls' | 'gss' | 'cancel'>> = {
   80877102: 'cancel',
 }
 
-/** `handshake`: TLS without asking. `foreign`: another protocol. `gone`: it left. */
+/**
+ * A client's first packet. `handshake`: direct TLS without SSLRequest. `foreign`: a different
+ * protocol. `gone`: it disconnected.
+ */
 export interface ClientOpening {
   readonly kind: 'tls' | 'gss' | 'cancel' | 'session' | 'handshake' | 'foreign' | 'gone'
   readonly packet: Buffer
-  /** There are more bytes behind the packet. They are not lost: the next reader gets them. */
+  /** Whether more bytes follow the packet. They are pushed back for the next reader. */
   readonly hasMore: boolean
 }
 
-/** Reads one packet without a type. Nothing is read afterwards until somebody resumes the socket. */
+/** Reads one startup-phase packet, which has no type byte. Leaves the socket paused. */
 export function readOpening(socket: Socket): Promise<ClientOpening> {
   return new Promise((resolve) => {
     let bytes = Buffer.alloc(0)
@@ -55,7 +58,7 @@ export function startupParameters(packet: Buffer): Readonly<Record<string, strin
     for (let name = reader.cstring(); name !== ''; name = reader.cstring())
       parameters[name] = reader.cstring()
   } catch (error) {
-    // The server says what is wrong with it.
+    // Leave it to the server to reject a malformed packet.
     if (!(error instanceof ProtocolError)) throw error
   }
   return parameters

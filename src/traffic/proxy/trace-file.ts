@@ -4,13 +4,16 @@ import type { TraceLine } from '../../cases/import/trace/trace-lines.js'
 /** Only the owner may read what an application sends. */
 const MODE = 0o600
 
-/** A line is with the operating system when `write` returns, so it is there even if this process is killed. */
+/** A trace file. Writes are synchronous, so each line survives even if this process is killed. */
 export class TraceFile {
   private readonly file: number
   private size = 0
   private isBroken = false
 
-  /** `onFailure` is called once, when a line cannot be written; nothing is written afterwards. Throws for a bad path. */
+  /**
+   * Throws if the file cannot be created. `onFailure` is called on the first write error, after
+   * which nothing is written.
+   */
   constructor(
     readonly path: string,
     private readonly onFailure: (error: unknown) => void,
@@ -36,7 +39,7 @@ export class TraceFile {
     }
   }
 
-  /** Removes the file where nothing was recorded. */
+  /** Closes the file, and removes it if nothing was recorded. */
   close(): void {
     closeSync(this.file)
     if (this.isEmpty) unlinkSync(this.path)

@@ -7,21 +7,24 @@ export interface LoggedText {
   readonly n: number
   readonly sql: string
   readonly timeUs: number
-  /** The number of its line among those that decide the order. */
+  /** Its position among the lines that determine the replay order. */
   readonly order: number
   isAnswered: boolean
 }
 
-/** What is written of a text beside its number, session and time. */
+/** The fields of a statement line other than its kind, number, session and time. */
 export type NewText = Omit<StatementLine, 'kind' | 'session' | 'n' | 'ts_us'>
 
 interface Failure {
   readonly sqlstate: string
-  /** Set if the client asked for it. */
+  /** Set if the client sent a cancel request. */
   readonly cancelAfterMs?: number
 }
 
-/** Each text has its line when it is sent. Later lines only say what the order of the lines does not. */
+/**
+ * Writes a line for each statement when it is sent. Follow-up lines add only what the line order
+ * does not imply.
+ */
 export class TraceLog {
   private sessions = 0
   private statements = 0
@@ -39,7 +42,10 @@ export class TraceLog {
     return { sessions, statements, unfollowed }
   }
 
-  /** Gives the name of a new session, which no other recording has: when it began, and its number. */
+  /**
+   * Starts a session and returns its name. The name combines the start time and a counter, to be
+   * unique across recordings.
+   */
   open(startup: Readonly<Record<string, string>>): string {
     this.sessions += 1
     const timeUs = this.nowUs()
@@ -66,7 +72,7 @@ export class TraceLog {
     return logged
   }
 
-  /** Something else may have happened since the text was sent. */
+  /** Records a response. This needs a line only if other lines were written since the statement was sent. */
   answered(session: string, text: LoggedText): void {
     if (text.isAnswered) return
     text.isAnswered = true
@@ -83,7 +89,7 @@ export class TraceLog {
     this.write(cancelAfterMs === undefined ? line : { ...line, cancel_after_ms: cancelAfterMs })
   }
 
-  /** `more` is one of the later lines of `trace-lines.ts`. */
+  /** Writes a follow-up line for a statement (see trace-lines.ts). */
   more(session: string, { n }: LoggedText, more: MoreOfText): void {
     this.write({ kind: 'client', session, of: n, ...more })
   }

@@ -10,7 +10,7 @@ import type { ConnectionSettings } from '../../targets/postgres-protocol/setting
 
 const CONNECT_TIMEOUT_MS = 10_000
 
-/** A connection to the server behind the proxy, before the login. */
+/** A connection from the proxy to the server, before login. */
 export interface Upstream extends Transport {
   readonly endpoint: ConnectionSettings
 }

@@ -9,14 +9,17 @@ import type { ConnectionSettings } from '../../targets/postgres-protocol/setting
 import { KEPT_BYTES_MAX } from './exchange.js'
 import { Talk } from './talk.js'
 
-/** `bytes` is empty for an answer that is too large. `lost`: the connection ended. `late`: nothing came in time, and the statement was cancelled or the connection cut. */
+/**
+ * `bytes` is empty if the response is too large. `lost`: the connection ended. `late`: it timed
+ * out, and the statement was canceled or the connection closed.
+ */
 export type CandidateAnswer =
   | { readonly kind: 'answered'; readonly bytes: Buffer; readonly tookUs: number }
   | { readonly kind: 'lost' | 'late'; readonly detail: string }
 
 interface Waiting {
   readonly talk: Talk
-  /** Set once it took too long. */
+  /** Set once the request has timed out. */
   late?: string
   readonly pieces: Buffer[]
   size: number
@@ -26,7 +29,7 @@ interface Waiting {
 
 const CANCEL_GRACE_MS = 2_000
 
-/** A session of the candidate. It gets the bytes of an application, and gives those of the candidate. */
+/** A connection to the candidate. It sends an application's raw requests and returns the raw responses. */
 export class CandidateSession {
   private waiting: Waiting | undefined
   private death: string | undefined
@@ -42,7 +45,10 @@ export class CandidateSession {
     socket.on('close', () => this.die('the connection was closed'))
   }
 
-  /** `startup`: what the application has said at its start-up, without its login. Throws ConnectFailure. */
+  /**
+   * `startup` holds the application's startup parameters, without user and database. Throws
+   * ConnectFailure.
+   */
   static async open(
     endpoint: ConnectionSettings,
     startup: Readonly<Record<string, string>>,
@@ -56,7 +62,7 @@ export class CandidateSession {
     return this.death === undefined
   }
 
-  /** Of its transaction, after the last answer. */
+  /** The transaction status after the last response. */
   get status(): TransactionStatus {
     return this.lastStatus
   }
@@ -98,7 +104,7 @@ export class CandidateSession {
 
   private receive(bytes: Buffer): void {
     const { waiting } = this
-    // What comes while nothing was asked are notices and notifications.
+    // Unsolicited messages are notices and notifications, so ignore them.
     if (!waiting) return
     waiting.size += bytes.length
     if (waiting.size <= KEPT_BYTES_MAX) waiting.pieces.push(bytes)

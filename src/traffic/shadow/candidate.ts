@@ -14,7 +14,10 @@ import type { Ask } from './user-tables.js'
 import { locateCopy } from './write-guard.js'
 
 export interface CandidateOptions {
-  /** With the database that is the copy of `copied`. Others have the same names there. */
+  /**
+   * Its database is the copy of the production database `copied`. Other databases have the same
+   * name on both servers.
+   */
   readonly candidate: ConnectionSettings
   readonly copied: string
   readonly askCandidate: Ask
@@ -22,11 +25,11 @@ export interface CandidateOptions {
   readonly doubts: Doubts
   readonly made: MadeValues
   readonly nowMs: () => number
-  /** What to tell at once about the candidate. */
+  /** Immediately reports an event on the candidate. */
   readonly say: (detail: string) => void
-  /** Aborted when it is not waited for any more. */
+  /** Aborted when goldeneye stops waiting for the candidate. */
   readonly over: AbortSignal
-  /** Aborted when no more traffic comes. From then on, a candidate that is away is not waited for. */
+  /** Aborted when the traffic ends. After that, an unavailable candidate gets only a few more attempts. */
   readonly gone: AbortSignal
 }
 
@@ -36,11 +39,11 @@ const LAST_ATTEMPTS = 3
 const ENDED = { kind: 'lost', detail: 'the comparison was ended' } as const
 const SLOW_MS = 300
 const INSERT_MS_MAX = 1_000
-/** An error at run time, with which DuckDB ends a transaction as PostgreSQL does. */
+/** A statement that fails at run time, which aborts a transaction in both DuckDB and PostgreSQL. */
 const FAILING = serialize.query("SELECT CAST('x' AS INTEGER)")
 export const LOST = 'the candidate was lost while it was changed'
 
-/** The server beside today's: it gets the same requests, and is waited for where it is away. */
+/** Sends production's requests to the candidate server, and waits for it while it is unavailable. */
 export class Candidate {
   private readonly keys: GeneratedKeys
   private inserting: Promise<unknown> = Promise.resolve()
@@ -68,7 +71,7 @@ export class Candidate {
     }
   }
 
-  /** A request that takes long waits for a lock, or the whole candidate stands still. */
+  /** Pings the candidate during a slow request, to distinguish a lock wait from a stalled server. */
   private async listen(isDone: () => boolean): Promise<void> {
     if (this.isSilent) return
     this.isSilent = true
@@ -100,7 +103,7 @@ export class Candidate {
     return said
   }
 
-  /** A change for which the candidate has no room is sent again, with its transaction, until there is. */
+  /** If the candidate's disk is full, retries the write and its transaction until there is space. */
   private async withRoom(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
     const { doubts, say } = this.options
     for (let attempt = 1; ; attempt += 1) {
@@ -111,14 +114,14 @@ export class Candidate {
       }
       if (!this.isFull) say('its disk is full; the traffic waits')
       this.isFull = true
-      // A part may have been committed.
+      // Part of the request may have been committed.
       if (/\bcommit\b/i.test(exchange.texts.join())) doubts.add(LOST, exchange.texts)
       session.drop()
       if (!(await this.waited(attempt))) return ENDED
     }
   }
 
-  /** False when it is not waited for any more. */
+  /** Pauses before a retry. Returns false once goldeneye has given up on the candidate. */
   private async waited(attempt: number): Promise<boolean> {
     const { over, gone } = this.options
     this.isGivenUp ||= over.aborted || (gone.aborted && attempt >= LAST_ATTEMPTS)
@@ -131,14 +134,15 @@ export class Candidate {
     // Sequences are set through a connection to the database of --compare only.
     const isThere = session.database === this.options.copied
     if (!answer || !isThere || !texts.some(GeneratedKeys.isIn)) return this.send(session, exchange)
-    // Its sequences can only be set while it is there.
+    // Sequences can be set only while the candidate is reachable.
     await this.connected(session)
     const before = this.inserting
     let isDone = () => {}
     this.inserting = new Promise<void>((resolve) => {
       isDone = resolve
     })
-    // One after the other, because another insert would take the numbers. One that waits for a lock is left behind.
+    // Serialize these inserts, or another one would take the sequence values. The timeout passes
+    // one that waits for a lock.
     await Promise.race([before, pause(INSERT_MS_MAX, undefined, { ref: false })])
     try {
       return await this.insert(session, exchange, answer)
@@ -147,7 +151,10 @@ export class Candidate {
     }
   }
 
-  /** Lets its transaction fail as that of today's server, which is rolled back whatever the application says. */
+  /**
+   * Aborts the candidate's transaction to match production's, which will roll back even if the
+   * application commits.
+   */
   async fail(session: ShadowedSession, exchange: Exchange): Promise<void> {
     session.remember({ ...exchange, request: FAILING, texts: [] })
     await session.connection?.ask(FAILING, this.options.timeoutMs)
@@ -166,7 +173,7 @@ export class Candidate {
     const said = await this.send(session, exchange)
     if (renumbering === '' || said.kind !== 'answered' || hasFailed(said.bytes)) return said
     await session.connection?.ask(serialize.query(renumbering), this.options.timeoutMs)
-    // Now the rows have the numbers of this answer.
+    // The rows now have production's keys, so return production's response.
     return { ...said, bytes: answer }
   }
 
@@ -178,7 +185,7 @@ export class Candidate {
       const said = await connection.ask(exchange.request, timeoutMs)
       if (said.kind === 'answered') return said
       session.drop()
-      // Nobody knows whether it was done.
+      // The write may or may not have been committed.
       if (exchange.after === 'I' && !onlyReads(exchange)) {
         const texts = [...session.transaction, exchange].flatMap((one) => one.texts)
         doubts.add(LOST, texts)
@@ -189,7 +196,10 @@ export class Candidate {
     }
   }
 
-  /** With the settings, prepared statements and open transaction that the session has. Waits until the candidate is there. */
+  /**
+   * Returns the session's connection, waiting for the candidate if needed. A new one gets the
+   * session's settings, prepared statements and open transaction.
+   */
   private async connected(session: ShadowedSession): Promise<CandidateSession | undefined> {
     if (session.connection?.isOpen) return session.connection
     const { copied, timeoutMs, over, say, nowMs } = this.options
@@ -200,7 +210,7 @@ export class Candidate {
         this.isBack()
         session.connection = connection
         if (session.isTooLong) this.options.doubts.add(LOST)
-        // The values that they had got from today's server are not given again.
+        // Generated values that were copied from production are not copied again on replay.
         const given = session.transaction.flatMap(({ texts }) =>
           texts.filter(MadeValues.isReturned),
         )
@@ -210,7 +220,7 @@ export class Candidate {
         return connection
       } catch (error) {
         if (!(error instanceof ConnectFailure)) throw error
-        // Such as a database that it does not have. Other sessions may go on.
+        // A permanent error, such as a missing database, affects only this session.
         if (error.sqlstate !== undefined && !error.mayPass) {
           session.apart = `the candidate refuses the session: ${error.message}`
           return undefined

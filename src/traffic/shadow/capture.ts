@@ -40,7 +40,7 @@ export class Capture {
   /** Returns the activity of a request that begins with these bytes. */
   client({ session, us, bytes }: TrafficEvent, at: number): Activity | undefined {
     const isNew = !this.open
-    // Nothing answers a Terminate, and it changes nothing.
+    // A Terminate has no response and changes nothing.
     if (isNew && bytes.equals(TERMINATE)) return undefined
     this.open ??= {
       operation: this.overlaps.send(session, at),

@@ -1,11 +1,14 @@
 import { listNames, tablesChanged } from './written-tables.js'
 
-/** Why the candidate may have other rows than today's server. A difference in a doubtful table proves nothing by itself. */
+/**
+ * Records why a table may legitimately differ between production and the candidate. A difference in
+ * such a table proves nothing by itself.
+ */
 export class Doubts {
   private readonly byTable = new Map<string, string>()
   private aboutAll: string | undefined
 
-  /** For what these statements change, or for everything without them. */
+  /** Records a reason for the tables that these statements write, or for all tables if `texts` is omitted. */
   add(because: string, texts?: readonly string[]): void {
     for (const names of texts?.map(tablesChanged) ?? [undefined]) this.addTables(names, because)
   }

@@ -5,21 +5,24 @@ import { readFrontendMessage } from '../../wire/server/frontend-message.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { tablesChanged } from './written-tables.js'
 
-/** What an application has sent from one moment of rest to the next, and what today's server has answered. */
+/**
+ * One round trip: what an application sent between two idle points of its connection, and
+ * production's response.
+ */
 export interface Exchange {
   readonly session: number
   readonly request: Buffer
-  /** Undefined where it is too large to be kept. */
+  /** Undefined if it is too large to keep. */
   readonly answer: Buffer | undefined
-  /** The texts that it executes, also those that were prepared earlier. */
+  /** The SQL that it executes, including statements that were prepared earlier. */
   readonly texts: readonly string[]
-  /** Places in the traffic of all sessions. */
+  /** Positions in the combined traffic of all sessions. */
   readonly sentAt: number
   readonly answeredAt: number
   /** Microseconds since 1970. */
   readonly answeredUs: number
   readonly tookUs: number
-  /** What today's server says of the transaction before and after it. */
+  /** Production's transaction status before and after the exchange. */
   readonly before: TransactionStatus
   readonly after: TransactionStatus
 }
@@ -44,20 +47,23 @@ export function messagesIn(bytes: Buffer): readonly Message[] {
   return messages
 }
 
-/** Whether it names a statement or a portal, so that a later request can use it, or closes one. */
+/** Whether the request creates or closes a named statement or portal, which affects later requests. */
 export function namesSomething(request: Buffer): boolean {
   return messagesIn(request).some(
     ({ type, body }) => type === 'C' || ('PB'.includes(type) && body[0] !== 0),
   )
 }
 
-/** Two texts that end with a zero byte, as Parse and Bind begin. */
+/** Reads the two NUL-terminated strings at the start of a Parse or Bind. */
 function twoTexts(body: Buffer): readonly [string, string] {
   const end = body.indexOf(0)
   return [body.toString('utf8', 0, end), body.toString('utf8', end + 1, body.indexOf(0, end + 1))]
 }
 
-/** For a Close. Drivers number their statements, so that names never come again. */
+/**
+ * Handles a Close. Drivers never reuse their numbered statement names, so the maps would otherwise
+ * grow without bound.
+ */
 export function forget(body: Buffer, ...[statements, portals]: Map<string, unknown>[]): void {
   const known = body.toString('latin1', 0, 1) === 'S' ? statements : portals
   known?.delete(body.toString('utf8', 1, body.length - 1))
@@ -68,7 +74,7 @@ export interface Execution {
   readonly sql: string
   /** The parameters that may be keys, as text. The others are empty. */
   readonly values: readonly string[]
-  /** Its transaction was still open when production answered. */
+  /** Whether its transaction was still open when production responded. */
   readonly keepsLocks?: boolean
 }
 
@@ -120,7 +126,7 @@ function readKeyValues(body: Buffer): readonly string[] {
     return bind.parameters.map((value, at) => {
       if (!value || value.length > KEY_BYTES_MAX) return ''
       if ((bind.parameterFormats[at] ?? bind.parameterFormats[0]) !== 1) return value.toString()
-      // No text begins with a zero byte.
+      // A leading zero byte rules out text, so this is a binary integer.
       const isInteger = value[0] === 0 && [2, 4, 8].includes(value.length)
       return isInteger ? BigInt(`0x${value.toString('hex')}`).toString() : ''
     })
@@ -133,10 +139,10 @@ function readKeyValues(body: Buffer): readonly string[] {
 const LOCKS_OR_CALLS =
   /\bfor\s+(?:no\s+key\s+)?(?:update|share|key\s+share)\b|\b(?:nextval|setval|pg_\w*lock\w*)\b/i
 
-/** As Django sets the time zone. */
+/** Matches `SELECT set_config(...)`, which Django uses to set the time zone. */
 const SETS = /^\s*select\s+(?:pg_catalog\.)?set_config\b/i
 
-/** Whether it changes nothing, so that its place among other reads does not matter. */
+/** Whether the exchange changes nothing, so that its order relative to other reads does not matter. */
 export function onlyReads({ texts }: Pick<Exchange, 'texts'>): boolean {
   return texts.every(
     (sql) =>
@@ -150,25 +156,25 @@ export function onlyReads({ texts }: Pick<Exchange, 'texts'>): boolean {
 const ABOUT_SERVER =
   /^\s*(?:explain|show)\b|\b(?:pg_\w+|reg(?:class|type|proc|namespace|role)|[xc]m(?:in|ax)|ctid|tableoid|txid_\w+|inet_\w+|current_setting)\b/i
 
-/** Whether it asks for what each server numbers, measures or sets by itself, as drivers and psql's \d do. */
+/** Whether the SQL reads server-specific ids, statistics or settings, as drivers and psql's \d do. */
 export function isAboutServer(sql: string): boolean {
   return ABOUT_SERVER.test(sql)
 }
 
-/** Whether a copy that somebody else keeps up to date can take it: also what begins and ends transactions. */
+/** Whether it is safe to send to an externally replicated copy. This includes transaction control. */
 export function changesNoTable({ texts }: Pick<Exchange, 'texts'>): boolean {
   return texts.every((sql) => tablesChanged(sql)?.length === 0 && !LOCKS_OR_CALLS.test(sql))
 }
 
-/** More than a driver keeps prepared. */
+/** This exceeds the size of a driver's prepared statement cache. */
 const REMEMBERED_MAX = 2_000
 
 /**
- * What has to be sent again where a session begins anew: its settings, its temporary tables without their rows, and the statements that it
- * has prepared by name.
+ * The requests that restore a session after a reconnect: its settings, its temporary tables
+ * (without rows) and its named prepared statements.
  */
 export class SessionMemory {
-  /** By their bytes: pools send the same settings again and again, for days. */
+  /** Keyed by content, because pools repeat the same settings for days. */
   private readonly requests = new Map<string, Buffer>()
 
   add({ request, texts }: Exchange): void {
@@ -183,7 +189,7 @@ export class SessionMemory {
     return [...this.requests.values()]
   }
 
-  /** The last of equal ones counts, because others may have come between. */
+  /** A repeated request moves to the end, because others may have overridden it in between. */
   keep(request: Buffer): void {
     const key = request.toString('latin1')
     this.requests.delete(key)
@@ -193,7 +199,7 @@ export class SessionMemory {
   }
 }
 
-/** The part that prepares statements by name, and executes nothing. */
+/** Extracts the Parse messages for named statements, as a request that executes nothing. */
 export function preparationIn(request: Buffer): Buffer | undefined {
   const parsed = messagesIn(request).filter(({ type, body }) => type === 'P' && body[0] !== 0)
   return parsed.length > 0 ? Buffer.concat([...parsed.map(({ whole }) => whole), SYNC]) : undefined

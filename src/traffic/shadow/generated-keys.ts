@@ -5,15 +5,16 @@ import type { Ask } from './user-tables.js'
 const INSERT = /^\s*insert\s+into\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\s\S]*\breturning\b/i
 const NEXT = /^\s*select\s+nextval\s*\(\s*('(?:[^']|'')+')(?:::\w+)?\s*\)\s*;?\s*$/i
 
-/** Numbers that hardly any table has reached, and that a column of four bytes can hold. */
+/** The start of temporary key values: higher than almost any table's keys, but within a 4-byte integer. */
 const SPARE_FROM = 2_000_000_000
 
 /**
- * Servers number new rows by themselves, in the order in which statements happen to come. Applications go on with the numbers that today's
- * server has given, so the candidate gets the same before it inserts. Only PostgreSQL's sequences can be set.
+ * Makes the candidate generate the same keys as production. Sequence values depend on the arrival
+ * order of inserts, and applications keep using production's keys, so the candidate's sequences are
+ * set before each insert. This works only with PostgreSQL's sequences.
  */
 export class GeneratedKeys {
-  /** By table: the sequence of each column that has one. */
+  /** Maps each table to the sequences of its columns. */
   private readonly sequences = new Map<string, Promise<ReadonlyMap<string, string>>>()
 
   private spare = SPARE_FROM
@@ -25,8 +26,9 @@ export class GeneratedKeys {
   }
 
   /**
-   * `given`: what today's server has answered. Where sessions had inserted at once, its numbers have gaps, and no sequence gives them: then
-   * the result is a statement that has to follow the insert.
+   * Sets the candidate's sequences from `given`, production's result. After concurrent inserts,
+   * production's keys may have gaps that no sequence can reproduce. The return value is then an
+   * UPDATE to run after the insert.
    */
   async give(sql: string, given: Outcome | undefined): Promise<string | undefined> {
     if (given?.kind !== 'rows') return undefined

@@ -9,13 +9,16 @@ import { unstableCall, unstableFunctions } from '../../judge/determined/volatile
 
 export interface TableColumn {
   readonly name: string
-  /** What the server puts there by itself: the next number, a clock or a random value, or the time in a trigger. */
+  /**
+   * How the server generates the value: from a sequence, from a clock or random default, or as a
+   * timestamp in a trigger.
+   */
   readonly made: 'number' | 'default' | 'trigger' | undefined
 }
 
 type Tokens = readonly PlacedToken[]
 
-/** DuckDB's, and these of PostgreSQL. */
+/** DuckDB's nondeterministic functions, plus these PostgreSQL ones. */
 const UNSTABLE = unstableFunctions({
   volatile: new Set(['clock_timestamp', 'timeofday', 'uuid_generate_v1', 'uuid_generate_v4']),
   withinQuery: new Set(['statement_timestamp']),
@@ -23,8 +26,8 @@ const UNSTABLE = unstableFunctions({
 const AFTER_SET = new Set(['WHERE', 'FROM', 'RETURNING'])
 
 /**
- * The columns that a statement fills with what each server makes by itself. `isElsewhere`: it has such a value in another
- * place, too, so that any row may be another one.
+ * Finds the columns that a statement fills with server-generated values. `isElsewhere` means that
+ * it also uses such a value in another clause, so that any row may differ.
  */
 export function madeColumns(sql: string, columns: readonly TableColumn[]) {
   const all = placedTokens(sql)
@@ -49,7 +52,7 @@ export function isUnstable(tokens: Tokens): boolean {
   return unstableCall(tokens, UNSTABLE) !== undefined
 }
 
-/** The names in the brackets before VALUES. */
+/** Reads the column list before VALUES. */
 function listedIn(tokens: Tokens): readonly string[] | undefined {
   const open = tokens.findIndex(({ text, word }) => text === '(' || word === 'VALUES')
   return tokens[open]?.text === '(' ? itemsAt(tokens, open).map(([one]) => nameOf(one)) : undefined

@@ -14,10 +14,13 @@ const RETURNING = /^\s*(?:insert\s+into|update)\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\
 const DEFINES = /^\s*(?:create|alter|drop)\b/i
 const FILLS = /\btable\b.*\b(?:add|select)\b/is
 const ASK_AGAIN_MS = 1_000
-/** Whole numbers and UUIDs, by which an index may find a row. */
+/** Integer and UUID types, which are likely to be indexed keys. */
 const KEY_OIDS = new Set([20, 21, 23, 2950])
 
-/** What both servers have answered to a change, and how the candidate gets a further request in the same transaction. */
+/**
+ * Both servers' results for a write, and a function that sends a further request in the candidate's
+ * transaction.
+ */
 export interface Returned {
   readonly today: Outcome | undefined
   readonly candidate: Outcome | undefined
@@ -25,11 +28,15 @@ export interface Returned {
 }
 
 /**
- * Clocks, random values and numbers that a server makes and stores. Those that RETURNING shows are written into the rows of the candidate,
- * because applications go on with them. For the others, the column is not compared any more.
+ * Tracks server-generated values: timestamps, random values and sequence numbers. Values that
+ * RETURNING reveals are copied into the candidate's rows, because applications keep using them. For
+ * the others, the column is no longer compared.
  */
 export class MadeValues {
-  /** By table, in lower case: the columns in which the two servers have values of their own. */
+  /**
+   * Maps each table to the columns in which the servers store different generated values. Names are
+   * in lower case.
+   */
   private readonly stored = new Map<string, Set<string>>()
   private readonly columns = new Map<string, readonly TableColumn[]>()
   private views: ReadonlyMap<string, string> | undefined
@@ -43,7 +50,7 @@ export class MadeValues {
     return RETURNING.test(sql)
   }
 
-  /** For each text that the candidate has executed. */
+  /** Call for each SQL text that the candidate has executed. */
   async note(text: string, returned?: Returned): Promise<void> {
     const all = splitStatements(text)
     for (const { text: sql } of all) {
@@ -70,7 +77,10 @@ export class MadeValues {
         this.stored.set(table, (this.stored.get(table) ?? new Set()).add(name.toLowerCase()))
   }
 
-  /** The text with those of its views, and the columns of its tables that cannot be compared in its answer. */
+  /**
+   * Returns the SQL with its view definitions appended, and the columns that cannot be compared in
+   * its result.
+   */
   async about(sql: string): Promise<{ readonly text: string; readonly made: ReadonlySet<string> }> {
     this.views ??= new Map(
       (
@@ -90,7 +100,7 @@ export class MadeValues {
     return { text, made }
   }
 
-  /** For the report: `orders.created`. */
+  /** Lists the uncompared columns for the report, such as `orders.created`. */
   get all(): readonly string[] {
     return [...this.stored].flatMap(([table, names]) => [...names].map((one) => `${table}.${one}`))
   }
@@ -99,14 +109,17 @@ export class MadeValues {
     return new Set(namesIn(sql).flatMap((name) => [...(this.stored.get(name) ?? [])]))
   }
 
-  /** Whether a change chooses its rows by such a column, or copies it. */
+  /** Whether a write filters on such a column or copies it. */
   private readsMade(sql: string): boolean {
     const [made, names] = [this.storedIn(sql), namesIn(sql)]
     const from = names.findIndex((name) => name === 'where' || name === 'select')
     return from >= 0 && names.slice(from).some((name) => made.has(name))
   }
 
-  /** Gives the columns that are equal afterwards. Numbers are left alone: another row may have today's. */
+  /**
+   * Copies production's returned values to the candidate, and returns the columns that are now
+   * equal. Sequence numbers are not copied, because another row may already have them.
+   */
   private async carry(sql: string, table: string, { today, candidate, send }: Returned) {
     if (today?.kind !== 'rows' || candidate?.kind !== 'rows') return []
     if (today.rows.length !== candidate.rows.length) return []
@@ -145,7 +158,7 @@ export class MadeValues {
       made: madeBy(row, triggers.length > 0),
     }))
     this.columns.set(table, columns)
-    // The transaction that makes the table may still be open.
+    // The transaction that creates the table may still be open.
     if (rows.length === 0) setTimeout(() => this.columns.delete(table), ASK_AGAIN_MS).unref()
     return columns
   }
@@ -166,7 +179,7 @@ function namesIn(sql: string): readonly string[] {
   return placedTokens(sql).map(nameOf)
 }
 
-/** An UPDATE for each row. The values travel as they came, in text or binary. */
+/** Builds an UPDATE for each row. Values keep their original format, text or binary. */
 function updates(
   target: string,
   { columns, rows }: Rows,
@@ -190,7 +203,7 @@ function updates(
   return Buffer.concat([...messages, serialize.sync()])
 }
 
-/** Both answers with one and the same value in these columns. Whether a cell is NULL is still compared. */
+/** Replaces these columns with the same value in both results. Whether a cell is NULL is still compared. */
 export function withoutMade(
   answers: readonly [readonly Outcome[], readonly Outcome[]],
   made: ReadonlySet<string>,
@@ -208,7 +221,7 @@ export function withoutMade(
   )
 }
 
-/** Whether a text does more with these columns than to select them: it filters, sorts or computes. */
+/** Whether the SQL filters, sorts or computes on these columns, rather than only selecting them. */
 export function usesMade(text: string, made: ReadonlySet<string>, said?: Outcome): boolean {
   const selected = said?.kind === 'rows' ? said.columns.map(({ name }) => name.toLowerCase()) : []
   const named = namesIn(text)

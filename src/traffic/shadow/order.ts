@@ -1,13 +1,13 @@
-/** What one session does next on the candidate. */
+/** One unit of work that a session replays on the candidate. */
 export interface Turn {
   readonly session: number
-  /** Places in the traffic of all sessions: when it was sent, and when today's server had answered. */
+  /** Positions in the combined traffic: when the request was sent, and when production responded. */
   readonly sentAt: number
   readonly answeredAt: number
   readonly onlyReads: boolean
-  /** It ends a transaction or releases a lock in another way. */
+  /** Whether it ends a transaction or otherwise releases a lock. */
   readonly unlocks?: boolean
-  /** What it keeps in memory. */
+  /** The memory that it holds while queued. */
   readonly bytes?: number
   readonly run: () => Promise<void>
 }
@@ -22,20 +22,20 @@ interface Running {
   startedMs: number
 }
 
-/** After this time a statement has begun, and has seen the data of its moment, or waits for a lock. */
+/** After this time, a statement is assumed to have taken its snapshot or to be waiting for a lock. */
 const BEGUN_MS = 5
-/** After this time a statement probably waits for a lock that a later turn gives back. */
+/** After this time, a statement is probably waiting for a lock that a later task releases. */
 const STUCK_MS = 1_000
-/** The most turns that wait here; others wait on the disk. */
+/** The maximum number of tasks queued in memory. The rest stay on disk. */
 const WAITING_MAX = 2_000
 const WAITING_BYTES_MAX = 64 << 20
 
 /**
- * Lets the candidate do what today's server has done, in the order of its answers: one turn after the other, and reads beside each other.
- * Whatever waits for a lock is left waiting, and others go on, as they did on today's server.
+ * Schedules the replay in the order of production's responses. Writes run one at a time, and reads
+ * run concurrently. If a task blocks on a lock, the others continue, as they did on production.
  */
 export class Order {
-  /** By session, each in its order. */
+  /** Each session's queue. */
   private readonly waiting = new Map<number, Numbered[]>()
   private pushed = 0
   private count = 0
@@ -44,7 +44,10 @@ export class Order {
   private timer: NodeJS.Timeout | undefined
   private readonly listeners: (() => void)[] = []
 
-  /** `isHeld`: what runs does not wait for a lock, and nothing may pass it: the candidate is away, or its tables are copied. */
+  /**
+   * While `isHeld` is true, slow tasks are not blocked on locks and must not be overtaken: the
+   * candidate is unavailable, or its tables are being copied.
+   */
   constructor(
     private readonly nowMs: () => number,
     private readonly isHeld = () => false,
@@ -66,7 +69,7 @@ export class Order {
     return this.count + this.running.size === 0
   }
 
-  /** Resolves when there is room for more; with `isAll` when everything is done. */
+  /** Resolves when the queue has room, or with `isAll`, when all tasks are done. */
   async room(isAll = false): Promise<void> {
     const isFull = () => this.count > WAITING_MAX || this.bytes > WAITING_BYTES_MAX
     while (isAll ? !this.isIdle : isFull())
@@ -91,7 +94,7 @@ export class Order {
     for (const tell of this.listeners.splice(0)) tell()
   }
 
-  /** The first turn of a session that does nothing now. */
+  /** Finds the earliest queued task whose session is idle. */
   private firstFree(accepts = (_: Turn) => true): Numbered | undefined {
     let first: Numbered | undefined
     for (const [session, [next]] of this.waiting)
@@ -121,7 +124,7 @@ export class Order {
     if (waiting?.length === 0) this.waiting.delete(session)
   }
 
-  /** Whether a session has earlier turns that wait for it, and whose order with this one matters. */
+  /** Whether this task would overtake an earlier queued task of `session` whose relative order matters. */
   private passes({ turn, number }: Numbered, session: number): boolean {
     for (const other of this.waiting.get(session) ?? []) {
       if (other.number > number) break
@@ -154,7 +157,7 @@ export class Order {
   }
 }
 
-/** Whether today's server was done with one before the other was sent. */
+/** Whether production finished `one` before `other` was sent. */
 function isBefore(one: Turn, other: Turn): boolean {
   return one.answeredAt < other.sentAt
 }

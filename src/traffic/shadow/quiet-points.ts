@@ -24,11 +24,11 @@ interface Scan {
  * only once the traffic up to the end of the scan has been read, and contains no commit to that table.
  */
 export class QuietPoints {
-  /** By table: the time of its last write, unless it has been compared since. */
+  /** The time of the last write to each table that has not been compared since. */
   private readonly dirty = new Map<string, number>()
   private scan: Scan | undefined
   private dueMs: number
-  /** By table: whether its last comparison was conclusive. */
+  /** Whether each table's last comparison was conclusive. */
   readonly verified = new Map<string, boolean>()
 
   constructor(

@@ -17,30 +17,30 @@ import { tracedParameters } from '../proxy/bound-parameters.js'
 import { forget, messagesIn } from './exchange.js'
 import { OIDS_OF_USERS } from './same-answer.js'
 
-/** What a server has said about a prepared statement. */
+/** A prepared statement, as the server has described it. */
 interface Described {
   readonly sql: string
   oids: readonly number[]
   columns?: readonly Column[]
 }
 
-/** A text that is executed, or only prepared, with the answers to it. */
+/** A statement that a request executes or only prepares, with its outcomes. */
 interface Asked {
   readonly statement: Statement
   readonly described?: Described
   readonly formats: readonly number[]
-  /** How many ReadyForQuery come before its answer. */
+  /** The number of ReadyForQuery messages before its response. */
   readonly part: number
   readonly isQuery: boolean
   readonly isPrepared: boolean
   readonly outcomes: Outcome[]
 }
 
-/** A Describe that waits for its answer. */
+/** A Describe that has no response yet. */
 type Describing = Pick<Asked, 'part'> & { readonly of: Described | undefined }
 
 export interface ReadExchange {
-  /** In the same order for both servers. Without outcomes where the statement was skipped. */
+  /** In the same order for both servers. A statement that the server skipped has no outcomes. */
   readonly asked: readonly Pick<Asked, 'statement' | 'outcomes'>[]
   readonly status: TransactionStatus | undefined
 }
@@ -52,11 +52,14 @@ interface BoundPortal {
 
 const PREPARED_MAX = 100
 
-/** Reads the answers of one server to what an application sends. There is one for each session and server. */
+/**
+ * Parses one server's responses to an application's requests. There is one instance per session and
+ * server.
+ */
 export class AnswerReader {
   private readonly statements = new Map<string, Described>()
   private readonly portals = new Map<string, BoundPortal>()
-  /** Requests with names for later ones, and their answers, which are read when somebody needs them. */
+  /** Exchanges that define named statements or portals. They are parsed lazily. */
   private prepared: (readonly [request: Buffer, answer: Buffer])[] = []
 
   prepares(request: Buffer, answer: Buffer): void {
@@ -64,7 +67,7 @@ export class AnswerReader {
     if (this.prepared.length > PREPARED_MAX) this.readPrepared()
   }
 
-  /** Throws WireViolation for an answer that breaks the protocol, and ProtocolError for such a request. */
+  /** Throws WireViolation if the response violates the protocol, and ProtocolError if the request does. */
   read(request: Buffer, answer: Buffer): ReadExchange {
     this.readPrepared()
     return this.readOne(request, answer)
@@ -143,7 +146,7 @@ export function readOr(
   }
 }
 
-/** Nothing for an answer that breaks the protocol. */
+/** Parses an exchange into statements. Returns none if the response violates the protocol. */
 export function askedIn(...what: Parameters<typeof readOr>): ReadExchange['asked'] {
   const read = readOr(...what)
   return 'asked' in read ? read.asked : []
@@ -153,7 +156,10 @@ function asking(of: Statement, part: number): Asked {
   return { statement: of, part, formats: [], isQuery: false, isPrepared: false, outcomes: [] }
 }
 
-/** With values that are typed where anybody has named the type, and literals elsewhere. */
+/**
+ * Builds the statement for a Bind. Parameters with a known type stay parameters; the others become
+ * literals.
+ */
 function boundStatement(of: Described | undefined, bind: Bind | undefined): Statement {
   if (!of || !bind) return statement('')
   const params = tracedParameters(bind, of.oids)
@@ -162,7 +168,7 @@ function boundStatement(of: Described | undefined, bind: Bind | undefined): Stat
   return statement(sql, { delivery: 'extended', ...sent })
 }
 
-/** Goes through the messages of an answer, along what was asked. */
+/** Walks through a response's messages and assigns each to its statement. */
 class Place {
   status: TransactionStatus | undefined
   private at = 0
@@ -204,7 +210,7 @@ class Place {
     }
   }
 
-  /** In a simple query a description begins a result; elsewhere it answers a Describe. */
+  /** In a simple query, a RowDescription starts a result. Otherwise it answers a Describe. */
   private described(columns: readonly Column[] | undefined): void {
     const { current } = this
     const known = columns?.map(withoutOwnType)
@@ -278,7 +284,7 @@ function inFormat({ name, type }: Column, format: number | undefined): Column {
   return { name, type: format === 1 ? { ...rest, format: 'binary' } : rest }
 }
 
-/** Each server numbers the types that users have made in its own way. */
+/** Normalizes the OID of a user-defined type, which differs between servers. */
 function withoutOwnType({ name, type }: Column): Column {
   if (type.kind !== 'pg' || type.oid < OIDS_OF_USERS) return { name, type }
   return { name, type: { ...type, oid: OIDS_OF_USERS } }

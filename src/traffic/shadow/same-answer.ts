@@ -1,12 +1,12 @@
 const [DESCRIPTION, FAILURE] = ['T', 'E'].map((letter) => letter.charCodeAt(0))
-/** Notices, settings and notifications may come at any time. */
+/** NoticeResponse, ParameterStatus and NotificationResponse may arrive at any time. */
 const ANY_TIME: ReadonlySet<number> = new Set([...'NSA'].map((letter) => letter.charCodeAt(0)))
-/** From here on, PostgreSQL numbers what users create, and each server does it in its own way. */
+/** PostgreSQL's first OID for user-defined objects. Such OIDs differ between servers. */
 export const OIDS_OF_USERS = 16_384
 
 /**
- * Whether two servers have said the same, as far as their bytes show it. Most answers are equal, and a look at the bytes costs a tenth of
- * reading them. Where it says no, they have to be read and compared.
+ * A fast byte-level check that two responses are equal. Most are, and this costs a tenth of parsing
+ * them. If it returns false, they must be parsed and compared.
  */
 export function isSameAnswer(left: Buffer, right: Buffer): boolean {
   if (left.equals(right)) return true
@@ -48,7 +48,10 @@ export function hasConflict(answer: Buffer): boolean {
   )
 }
 
-/** Cancelled, a deadlock, a lock that was not free, or a server that is full or stops: nothing that the statement is to blame for. */
+/**
+ * Errors that are not the statement's fault: cancellation, deadlock, unavailable lock, exhausted
+ * resources or shutdown.
+ */
 const FROM_OUTSIDE = /^(?:40|53|55P03|57)/
 
 export function isBrokenOff(answer: Buffer): boolean {
@@ -78,7 +81,7 @@ function isSameMessage(left: Buffer, right: Buffer): boolean {
   return left[0] === FAILURE && sqlstateIn(left) !== '' && sqlstateIn(left) === sqlstateIn(right)
 }
 
-/** A RowDescription without the OIDs of tables, and of types that users have made. */
+/** Copies a RowDescription with the OIDs of tables and user-defined types normalized. */
 function withoutNumbers(message: Buffer): Buffer {
   const copy = Buffer.from(message)
   for (let at = 7; at < copy.length; ) {

@@ -21,7 +21,7 @@ import { type Ask, type CopiedCase, caseWithTables, type UserTable } from './use
 
 export interface ShadowPlace {
   readonly from: CaseId
-  /** Where cases are tried: the candidate, and what is right there. Today's server is asked nothing. */
+  /** The targets that reproduce cases: the candidate and its reference. Nothing is sent to production. */
   readonly sides: Sides
   readonly today: TargetFacts
   readonly investigation: Investigation
@@ -32,13 +32,13 @@ export interface ShadowPlace {
   readonly made: MadeValues
   readonly tables: () => Promise<readonly UserTable[]>
   readonly askCandidate: Ask
-  /** Gives other values to a case, so that nothing of the users is in a report. */
+  /** Replaces the values in a case, so that no user data appears in a report. */
   readonly anonymise: (plan: Plan) => Plan
-  /** Whether what is written now may have values of the users, which are then withheld. */
+  /** Whether the events logged now may contain user data, which is then withheld. */
   readonly privacy: { isPrivate: boolean }
 }
 
-/** The answers of both servers to one statement. */
+/** Both servers' results for one statement. */
 export interface BothAnswers {
   readonly statement: Statement
   readonly today: Pick<StepRecord, 'outcomes' | 'status'>
@@ -49,33 +49,33 @@ interface Difference {
   readonly trial: Trial
   readonly form: Form
   readonly doubt: string | undefined
-  /** The statement behind copies of its tables; undefined where they cannot be read. */
+  /** The statement, preceded by copies of its tables. Undefined if they cannot be read. */
   readonly copied: CopiedCase | undefined
 }
 
-/** What is known of the differences in statements of one form. */
+/** The triage state of all differences with the same mismatch kind and statement skeleton. */
 interface Form {
   count: number
-  /** The finding that it has shown with copies of the tables. */
+  /** The id of the finding that it reproduced with copied tables. */
   id?: string
-  /** The others that arrive while one of them is tried again. */
+  /** Further differences that arrive while one is being reproduced. */
   meanwhile?: Difference[]
 }
 
-/** Differences that wait are of different forms, so these are very many. */
+/** Each queued difference is from a different group, so this limit is generous. */
 const WAITING_MAX = 200
 const FORMS_MAX = 10_000
-/** In place of the id of a finding. */
+/** Stands in for a finding id if a known difference matched. */
 const ACCEPTED = ''
 
-/** What becomes of a difference between today's server and the candidate: it is tried again with copies of the tables. */
+/** Triages differences between production and the candidate by reproducing them with copies of the tables. */
 export class ShadowFindings {
   private readonly findings: Findings
   private readonly waiting: Difference[] = []
   private readonly forms = new Map<string, Form>()
-  /** The finding of the case that is tried now. */
+  /** The id of the finding that the current reproduction attempt has produced. */
   private shownId: string | undefined
-  /** How many copies of tables are being read. Meanwhile nothing may change them. */
+  /** The number of table copies in progress. No write may run until they finish. */
   copying = 0
   /** By reason: the number of results that differed and were excused. */
   readonly excused = new Map<string, number>()
@@ -83,7 +83,7 @@ export class ShadowFindings {
 
   constructor(private readonly place: ShadowPlace) {
     const { sides, investigation, known, log, from, today } = place
-    // Only statements of the applications are counted, and no case that is tried for them.
+    // Count only the applications' statements, not the cases that reproduce them.
     const again = (id: string, { trial }: SeenDifference) => {
       if (trial.evidence.reference.target === today) log.again(id)
       else this.shownId ||= id
@@ -105,7 +105,10 @@ export class ShadowFindings {
     this.findings.begin(from)
   }
 
-  /** `doubt`: why a difference may come from the order of statements. Resolves when the candidate may go on. */
+  /**
+   * Compares both results. `doubt` explains why a difference may be due to statement order.
+   * Resolves when the replay may continue.
+   */
   async judge(answers: BothAnswers, doubt: string | undefined): Promise<void> {
     const { sides, totals, doubts } = this.place
     const { statement, today, candidate } = answers
@@ -133,7 +136,7 @@ export class ShadowFindings {
     const form = this.formOf(`${found.mismatch.mismatch} ${skeleton(sql)}`)
     const own = usesMade(text, made, left[0]) ? MADE : undefined
     await this.settle({ trial, form, doubt: doubt ?? doubts.about(text) ?? own, copied: undefined })
-    // What reads these tables later may differ because of that.
+    // Later reads of these tables may differ as a result.
     if (!isRead(sql) && mayLeaveOtherRows(found.mismatch, evidence))
       doubts.add('an earlier statement has changed something else there', [sql])
   }
@@ -159,7 +162,7 @@ export class ShadowFindings {
     for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
   }
 
-  /** Resolves when all differences were looked into. */
+  /** Resolves when all differences have been triaged. */
   async end(): Promise<void> {
     await this.working
     await this.findings.end()
@@ -191,7 +194,8 @@ export class ShadowFindings {
   private async settle(difference: Difference): Promise<void> {
     const { from } = this.place
     const { form, trial } = difference
-    // The first may have come from the order of statements, and a later one from a fault. None is reported untried.
+    // Retry doubtful differences at counts 1, 10, 100, ...: the first may be a race and a later one
+    // a bug. They are reported only if they reproduce.
     const isDue = difference.doubt === undefined || Number.isInteger(Math.log10(form.count))
     if (form.id !== undefined) this.count(form)
     else if (difference.doubt === undefined && this.findings.recognises(trial, from)) return
@@ -203,7 +207,7 @@ export class ShadowFindings {
       this.conclude(difference, 'too many others waited to be tried again')
     else {
       form.meanwhile = []
-      // Now, because the next statement may change the tables.
+      // Copy now, because the next statement may change the tables.
       this.copying += 1
       const copied = await this.caseOf(trial)
       this.copying -= 1
@@ -245,7 +249,7 @@ export class ShadowFindings {
     this.working = undefined
   }
 
-  /** What does not show again counts, unless the candidate may have had other rows. */
+  /** Reports a difference that was not reproduced, unless the candidate may have had different rows. */
   private conclude(difference: Difference, because: string): void {
     if (difference.doubt === undefined) this.reportSeen(difference, because)
     else this.excuse(difference.doubt)
@@ -276,7 +280,7 @@ export class ShadowFindings {
     return unlessCutShort(() => tryPlan(plan, sides, this.oracles, investigation.settings))
   }
 
-  /** Runs a case. Where it shows a difference, that is looked into, and its finding is that of the form. */
+  /** Runs a case. If it has a mismatch, triages it and assigns the finding to the group. */
   private async shows(plan: Plan, form: Form, isPrivate: boolean): Promise<boolean> {
     const { from, privacy } = this.place
     const trial = await this.trialOf(plan)
@@ -294,7 +298,7 @@ export class ShadowFindings {
     return true
   }
 
-  /** Whether what is right there, with the same rows, is what the candidate has said. */
+  /** Whether the reference, given the same rows, returns the candidate's result. */
   private isExplainedByTables({ trial }: Difference, again: Trial): boolean {
     const right = again.evidence.reference
     const last = right.records.at(-1)
@@ -308,7 +312,7 @@ export class ShadowFindings {
 
   private reportSeen({ trial }: Difference, because: string): void {
     const { from, totals } = this.place
-    // Another form may have shown the same while this one waited.
+    // Another group may have produced the same finding while this one was queued.
     if (this.findings.recognises(trial, from)) return
     const observed = `between an application and its server; ${because}`
     this.findings.reportAsSeen(trial, from, observed)

@@ -30,15 +30,15 @@ import type { WriteGuard } from './write-guard.js'
 
 export interface ShadowOptions extends ShadowPlace, TrackerOptions, Omit<CandidateOptions, 'over'> {
   readonly traffic: TrafficPlace
-  /** Aborted when nothing more is written to the traffic. */
+  /** Aborted when the proxy stops writing traffic. */
   readonly disconnected: AbortSignal
   readonly guard: WriteGuard
   readonly speeds: Speeds
-  /** Only reads are sent, because somebody else keeps the data of the candidate up to date. */
+  /** Whether only reads are sent, because the candidate's data is replicated by other means. */
   readonly isReadOnly: boolean
-  /** The part of the sessions whose reads are compared, from 0 to 1. */
+  /** The fraction of sessions whose reads are compared, from 0 to 1. */
   readonly sample: number
-  /** The clock of the traffic. */
+  /** The clock that the traffic's timestamps use. */
   readonly nowUs: () => number
   /** Prints a sentence immediately. */
   readonly warn: (sentence: string) => void
@@ -61,7 +61,7 @@ export interface ShadowResult {
     | undefined
 }
 
-/** From this delay on, reads are left out until the candidate has caught up. */
+/** If the candidate lags by more than this, reads are skipped until it catches up. */
 const BEHIND_US_MAX = 60_000_000
 const BESIDE_US = 1_000_000
 const TOO_FAR = 'the candidate was too far behind, and sessions were left out'
@@ -71,7 +71,7 @@ const ENDED = 'the comparison was ended before the candidate came to it'
 const UNLOCKS = /\brollback\b|_unlock/i
 const TOO_LARGE = 'the request is larger than 64 MiB, and was not sent'
 
-/** Sends to the candidate what applications send to today's server, and compares the answers. */
+/** Replays production traffic on the candidate and compares the results. */
 export class Shadow {
   private readonly sessions = new Map<number, ShadowedSession>()
   private readonly order: Order
@@ -249,7 +249,7 @@ export class Shadow {
     else await this.keepUp(session, exchange)
   }
 
-  /** What is left out may have prepared a statement that a later request uses. */
+  /** Replays the Parse messages of a skipped request, because a later request may use those statements. */
   private async prepare(session: ShadowedSession, { request, answer }: Exchange): Promise<void> {
     const preparation = preparationIn(request)
     if (!preparation || !answer) return
@@ -258,13 +258,13 @@ export class Shadow {
     await session.connection?.ask(preparation, this.options.timeoutMs)
   }
 
-  /** The transaction on the candidate has to end as that of today's server. */
+  /** Keeps the candidate's transaction state in line with production's. */
   private async keepUp(session: ShadowedSession, exchange: Exchange): Promise<void> {
     const { after } = exchange
     if (after === 'I') {
       session.endTransaction()
       session.apart = undefined
-      // What today's server has ended must not stay open.
+      // A transaction that has ended on production must not stay open on the candidate.
       if (session.connection && session.connection.status !== 'I') session.drop()
       return
     }
@@ -278,7 +278,7 @@ export class Shadow {
     const { isReadOnly, sample, doubts } = this.options
     if (this.isOver) return ENDED
     if (isBrokenOff(exchange.answer ?? NOTHING)) {
-      // Several may have been committed one by one.
+      // Earlier statements of the request may have been autocommitted.
       if (exchange.texts.length > 1) doubts.add(BROKEN_OFF, exchange.texts)
       return BROKEN_OFF
     }
@@ -299,7 +299,7 @@ export class Shadow {
     const because = `a transaction went another way there${status ? '' : ', where the connection was lost'}`
     if (session.apart !== undefined) return
     session.apart = because
-    // What was done there before is lost with it.
+    // The transaction's earlier writes on the candidate are lost too.
     const texts = session.transaction.flatMap((one) => one.texts)
     this.options.doubts.add(because, texts)
   }
@@ -331,7 +331,7 @@ export class Shadow {
       }
       if (isSameAnswer(answer, said.bytes) && !hasFailed(answer)) {
         const [sql] = texts
-        // A change may have waited for a lock.
+        // Time only reads, because a write may have waited for a lock.
         if (texts.length === 1 && sql !== undefined && onlyReads(exchange))
           speeds.add(sql, exchange.tookUs, said.tookUs)
         totals.agreed(texts.length)
@@ -339,7 +339,7 @@ export class Shadow {
       }
     }
     await this.read(session, exchange, said, findExcuse())
-    // One server has kept the transaction, and the other has not.
+    // One server committed the transaction and the other did not.
     if (
       exchange.after === 'I' &&
       said.kind === 'answered' &&
@@ -358,9 +358,9 @@ export class Shadow {
     const isConflict = said.kind === 'late' || answers.some(hasConflict)
     if (races.explainsResult() || (isConflict && races.isContended)) return RACED
     if (said.kind === 'lost' && !onlyReads(exchange)) return LOST
-    // The row that it refers to may be one that the candidate has missed.
+    // The referenced row may be one that the candidate has missed.
     if (answers.some(lacksReferredRow)) return doubts.any
-    // The end of a transaction names no table.
+    // A COMMIT names no table, so check the statements of its transaction.
     if (!exchange.texts.some((sql) => /^\s*(?:commit|end)\b/i.test(sql))) return undefined
     return session.transaction
       .flatMap(({ texts }) => texts.map((sql) => doubts.about(sql)))
@@ -404,7 +404,7 @@ function lost({ kind, detail }: Extract<CandidateAnswer, { detail: string }>): O
   return { kind: 'unknown', reason: kind === 'late' ? 'timeout' : 'connection-lost', detail }
 }
 
-/** Sessions are spread evenly, whatever their number. */
+/** Uses the golden ratio to spread the sample evenly for any number of sessions. */
 function isSampled(session: number, sample: number): boolean {
   return (session * 0.618_033_988_75) % 1 < sample
 }

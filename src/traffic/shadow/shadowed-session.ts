@@ -5,33 +5,33 @@ import { type Exchange, KEPT_BYTES_MAX, SessionMemory } from './exchange.js'
 import type { Operation } from './overlaps.js'
 import { AnswerReader } from './read-exchange.js'
 
-/** The login of the application, and what would change how the connection is used. */
+/** Startup parameters that are not passed on: the application's login, and the replication mode. */
 const OWN_PARAMETERS = new Set(['user', 'database', 'replication'])
 
-/** What an exchange takes in memory beside its request. */
+/** The memory overhead of an exchange, besides its request. */
 const EXCHANGE_BYTES = 500
 
 const USES_TABLE = /\b(?:from|into|update|call|execute)\b/i
 
-/** One session of an application, on its way from today's server to the candidate. */
+/** The state of one application session that is replayed on the candidate. */
 export class ShadowedSession {
   readonly today = new AnswerReader()
   readonly candidate = new AnswerReader()
   readonly memory = new SessionMemory()
-  /** What was sent since the transaction began, to send it again where the candidate has lost it. */
+  /** The requests of the open transaction, kept to resend them if the candidate loses it. */
   transaction: Exchange[] = []
   private transactionBytes = 0
   /** The first requests of the transaction, one of which takes its snapshot. */
   snapshots: Operation[] = []
   private hasSnapshot = false
   connection: CandidateSession | undefined
-  /** Why the candidate's transaction is another one than today's, until it ends. */
+  /** Why the candidate's transaction has diverged from production's. Cleared when the transaction ends. */
   apart: string | undefined
   /** Why nothing more of this session may be sent to the candidate. */
   objection: string | undefined
 
   readonly startup: Readonly<Record<string, string>>
-  /** The application's database; without a name it is that of its user. */
+  /** The application's database, which defaults to its user name. */
   readonly database: string | undefined
   readonly server: string | undefined
 
@@ -46,7 +46,7 @@ export class ShadowedSession {
     this.server = said[SERVER_KEY]
   }
 
-  /** Whether the end of the transaction is missing in `transaction`. */
+  /** Whether the transaction was too large to keep, so that `transaction` lacks its end. */
   get isTooLong(): boolean {
     return this.transactionBytes > KEPT_BYTES_MAX
   }

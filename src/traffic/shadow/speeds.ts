@@ -2,9 +2,9 @@ import { clipLine } from '../../model/clip.js'
 
 const TIMES_KEPT = 1_000
 const FORMS_MAX = 2_000
-/** A change is told from so many times on ... */
+/** The number of executions needed to report a latency change. */
 const TIMES_MIN = 20
-/** ... by this factor and this difference, for the median and for the slowest twentieth. */
+/** Both the median and the 95th percentile must change by at least this factor and this difference. */
 const FACTOR_MIN = 1.5
 const DIFFERENCE_US_MIN = 2_000
 const SHOWN_MAX = 160
@@ -15,7 +15,7 @@ interface Times {
   readonly candidate: number[]
 }
 
-/** How long statements of one form take on both servers, in microseconds. */
+/** Tracks the latency of each statement template on both servers, in microseconds. */
 export class Speeds {
   private readonly byForm = new Map<string, Times>()
 
@@ -24,14 +24,14 @@ export class Speeds {
     const times = this.byForm.get(form) ?? { count: 0, today: [], candidate: [] }
     if (times.count === 0 && this.byForm.size >= FORMS_MAX) return
     this.byForm.set(form, times)
-    // The last ones take the place of the first, so that a long run does not only know its beginning.
+    // Overwrite the oldest samples, so that a long run is not judged by its start.
     const at = times.count % TIMES_KEPT
     times.today[at] = todayUs
     times.candidate[at] = candidateUs
     times.count += 1
   }
 
-  /** Those that are clearly slower or faster. */
+  /** Lists the templates that are clearly slower or faster on the candidate. */
   changes(): readonly {
     readonly what: string
     readonly because: string
@@ -53,7 +53,10 @@ export class Speeds {
   }
 }
 
-/** Statements that differ only in their values are one form. Names stay, so that the user recognises it. */
+/**
+ * Replaces literals with `?` to form a template. Names are kept, so that the user recognizes the
+ * statement.
+ */
 export function withoutValues(sql: string): string {
   return sql
     .replaceAll(/'(?:[^']|'')*'|(?<![\w$."])-?\d+(?:\.\d+)?(?![\w"])/g, '?')

@@ -4,19 +4,19 @@ import { MessageScanner } from '../proxy/message-scanner.js'
 const nothing = () => 0
 
 /**
- * Follows the messages of a connection, and knows when neither side owes the other anything. The client may send everything before the
- * server answers.
+ * Tracks a connection's messages to detect when it is idle, with no response pending. The client
+ * may pipeline its requests.
  */
 export class Talk {
-  /** Of the last ReadyForQuery. */
+  /** The status in the last ReadyForQuery. */
   status: TransactionStatus = 'I'
   private readonly fromClient = new MessageScanner(nothing)
   private readonly fromServer = new MessageScanner((type) => (type === 'Z' ? 1 : 0))
-  /** What the server still has to answer: Q for a query, S for a Sync; c is the end of the data of a COPY. */
+  /** The pending requests: Q for a query, S for a Sync, and c for the end of COPY data. */
   private owed = ''
-  /** There were messages that no Sync has followed yet. */
+  /** Whether extended-protocol messages have been sent since the last Sync. */
   private isOpen = false
-  /** The server takes the data of a COPY, and ignores each Sync. */
+  /** Whether the server is receiving COPY data, during which it ignores any Sync. */
   private isCopying = false
 
   get isAtRest(): boolean {
@@ -48,7 +48,7 @@ export class Talk {
     } else if ('PBDECH'.includes(type)) this.isOpen = true
   }
 
-  /** Each Sync that was sent before the data is without an answer. */
+  /** Handles CopyInResponse. A Sync that was sent before the end of the data gets no response. */
   private copies(): void {
     const end = this.owed.indexOf('c')
     const before = end < 0 ? this.owed : this.owed.slice(0, end)

@@ -11,7 +11,7 @@ export interface UserTable {
 
 export type Ask = (sql: string) => Promise<Outcome>
 
-/** A condition for information_schema: what users have made, without what a server or goldeneye keeps for itself. */
+/** An information_schema condition that excludes the system schemas and goldeneye's own. */
 export const OF_USERS =
   "table_schema NOT IN ('pg_catalog', 'information_schema') AND table_schema NOT LIKE 'goldeneye%'"
 
@@ -33,12 +33,12 @@ export interface CopiedCase {
   readonly isWhole: boolean
 }
 
-/** More rows would make a script that nobody can read. */
+/** More rows would make the script unreadable. */
 const ROWS_COPIED = 50
 
 /**
- * A case that can be run anywhere: it makes the tables that a statement names, with some of their rows, and then sends the statement.
- * Undefined where a table cannot be read.
+ * Builds a self-contained case that creates the statement's tables with some of their rows, then
+ * runs it. Returns undefined if a table cannot be read.
  */
 export async function caseWithTables(
   sent: Statement,
@@ -61,7 +61,10 @@ export async function caseWithTables(
   return { plan: planOfStatements([...statements, { ...sent, sql }]), isWhole }
 }
 
-/** In the case the tables are in a schema of its own. */
+/**
+ * Matches the table's schema qualifier. It is removed, because the case creates the table in its
+ * own schema.
+ */
 function qualifier({ schema, name }: UserTable): RegExp {
   const literally = (text: string) => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')
   return new RegExp(`"?\\b${literally(schema)}\\b"?\\s*\\.\\s*(?="?${literally(name)}\\b)`, 'gi')
@@ -78,7 +81,7 @@ async function copyOf(
       : `SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = ${quoteString(placeOf(table))}::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum`,
   )
   if (described.kind !== 'rows' || described.rows.length === 0) return undefined
-  // The text from which the same engine makes the value again.
+  // The same engine can cast this text back to the value.
   const texts = described.rows.map(
     ([column]) => `CAST(${quoteIdentifier(column ?? '')} AS VARCHAR)`,
   )

@@ -3,18 +3,19 @@ import type { Onlooker } from '../proxy/session-proxy.js'
 import { isReplication } from '../proxy/startup.js'
 import type { TrafficWriter } from './writer.js'
 
-/** ReadyForQuery outside of a transaction. It is the last message of an answer. */
+/** ReadyForQuery with status idle. It is the last message of a response. */
 const AT_REST = Buffer.from([0x5a, 0, 0, 0, 5, 0x49])
 
 /**
- * Writes what happens in one session, from the end of its login on: passwords stay out of it. While there is no room, the session is left
- * out, until it rests and there is room again. So it is where another writer takes the place of the first one.
+ * Spools one session's traffic, starting after login so that no password is written. If the spool
+ * is full or its writer is replaced, the session is skipped until it is idle and there is room
+ * again.
  */
 export class FollowedSession implements Onlooker {
   key: string | undefined
   private state: 'login' | 'followed' | 'left-out' | 'over' = 'login'
   private isAtRest = false
-  /** How many requests were answered meanwhile. */
+  /** The number of requests that were answered while the session was skipped. */
   private leftOut = 0
   private readonly login = new MessageScanner((type) => (type === 'K' ? 1024 : 0))
   private writer: TrafficWriter | undefined
@@ -73,7 +74,7 @@ export class FollowedSession implements Onlooker {
         if (type === 'Z') this.state = 'followed'
       })
     } catch {
-      // These are no messages. The client says so, too.
+      // The bytes are not valid messages. The client reports that itself.
       this.closed()
     }
   }

@@ -2,21 +2,22 @@ import { createCipheriv } from 'node:crypto'
 import { join } from 'node:path'
 
 /**
- * `gap`: from here on the session is left out. `again`: it is followed again; it is outside of a transaction. `stop`: later traffic is not
- * replayed. `tick`: all earlier traffic has been written. `end`: the last event.
+ * `gap`: the session is skipped from here on. `again`: it resumes, outside a transaction. `stop`:
+ * later traffic is not replayed. `tick`: all earlier traffic has been written. `end`: the last
+ * event.
  */
 const KINDS = ['open', 'client', 'server', 'closed', 'gap', 'again', 'end', 'stop', 'tick'] as const
 export type TrafficKind = (typeof KINDS)[number]
 
-/** Something that happened in the session of an application. */
+/** An event in an application's session. */
 export interface TrafficEvent {
   readonly kind: TrafficKind
   readonly session: number
   /** Microseconds since 1970. */
   readonly us: number
   /**
-   * Bytes on their way. With `open` the parameters of the startup message as JSON; with `again` and `closed` the number of requests that
-   * were left out; with `tick` the system's monotonic clock in nanoseconds.
+   * The forwarded bytes. For `open`, the startup parameters as JSON. For `again` and `closed`, the
+   * number of skipped requests. For `tick`, the system's monotonic clock in nanoseconds.
    */
   readonly bytes: Buffer
 }
@@ -24,19 +25,22 @@ export interface TrafficEvent {
 /** The proxy adds this key to the parameters of `open`: the address of the session's server. `_pq_.` keys are never settings. */
 export const SERVER_KEY = '_pq_.goldeneye_server'
 
-/** Where the traffic waits. It is encrypted: applications send passwords, and the key is in memory only. */
+/**
+ * The on-disk spool for traffic. It is encrypted, because applications send passwords, and the key
+ * exists only in memory.
+ */
 export interface TrafficPlace {
   readonly folder: string
   /** 32 bytes in hexadecimal. */
   readonly key: string
 }
 
-/** The files are numbered from 1. The reader deletes each that it has read. */
+/** Spool files are numbered from 1. The reader deletes each one after reading it. */
 export function partFile({ folder }: TrafficPlace, part: number): string {
   return join(folder, `part-${part}`)
 }
 
-/** Encrypts and decrypts: the mode is its own inverse. */
+/** Both encrypts and decrypts, because CTR mode is its own inverse. */
 export function partCipher({ key }: TrafficPlace, part: number) {
   const counter = Buffer.alloc(16)
   counter.writeUInt32BE(part)
@@ -54,7 +58,7 @@ export function headerOf({ kind, session, us, bytes }: TrafficEvent): Buffer {
   return header
 }
 
-/** The event that begins at a place; undefined while it is incomplete. */
+/** Parses the event at this offset. Returns undefined if it is incomplete. */
 export function eventAt(
   bytes: Buffer,
   at: number,

@@ -7,8 +7,8 @@ const READ_BYTES = 1 << 20
 const LOOK_AGAIN_MS = 25
 
 /**
- * Gives what the writer has written, as soon as it is there, up to an event of the kind `end`. `gone` is aborted when nobody writes any
- * more.
+ * Yields events as soon as they are written, up to the `end` event. `gone` is aborted when the
+ * writer has gone away.
  */
 export async function* readTraffic(
   place: TrafficPlace,
@@ -39,7 +39,7 @@ async function* readPart(
     const buffer = Buffer.allocUnsafe(READ_BYTES)
     let rest: Buffer = Buffer.alloc(0)
     for (;;) {
-      // Whatever is in this part was written before the next one began.
+      // A part is complete once the next one exists.
       const isWhole = existsSync(partFile(place, part + 1))
       const { bytesRead } = await file.read(buffer)
       if (bytesRead === 0 && (isWhole || gone.aborted)) return

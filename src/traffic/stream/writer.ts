@@ -11,25 +11,28 @@ import {
 } from './format.js'
 
 const PART_BYTES_MAX = 16 << 20
-/** So many parts are there before the disk counts as full. */
+/** The spool is split into at least this many files, so that the reader can free space before it is full. */
 const PARTS_MIN = 4
 const LOOK_EVERY_US = 100_000
-/** What may wait in memory for a slow disk. */
+/** The maximum amount buffered in memory while the disk is slow. */
 const MEMORY_BYTES_MAX = 64 << 20
-/** What comes within this time is written at once: a write takes longer than forwarding a statement. */
+/**
+ * Events within this window are written together, because a write takes longer than forwarding a
+ * statement.
+ */
 const TOGETHER_MS = 20
 const NOTHING = Buffer.alloc(0)
 
 export interface TrafficWriterOptions {
   readonly place: TrafficPlace
-  /** How much may wait on the disk until it is read. */
+  /** The maximum size of unread traffic on disk. */
   readonly bytesMax: number
   readonly nowUs: () => number
-  /** Called once, when a file cannot be written; nothing is written afterwards. */
+  /** Called on the first write error, after which nothing is written. */
   readonly onFailure: (error: unknown) => void
 }
 
-/** Writes what happens in the sessions to files, beside the forwarding. It never lets anybody wait. */
+/** Writes session events to the spool in the background. It never blocks the forwarding. */
 export class TrafficWriter {
   private waiting: Buffer[] = []
   private memoryBytes = 0
@@ -48,7 +51,7 @@ export class TrafficWriter {
     this.partBytesMax = Math.min(PART_BYTES_MAX, options.bytesMax / PARTS_MIN)
   }
 
-  /** Whether sessions must be left out until more of it was read. */
+  /** Whether sessions must be skipped until the reader has caught up. */
   get isFull(): boolean {
     const { nowUs, bytesMax } = this.options
     const isDiskFull = () => this.parts * this.partBytesMax >= bytesMax
@@ -64,12 +67,12 @@ export class TrafficWriter {
     this.writing ??= pause(TOGETHER_MS).then(() => this.write())
   }
 
-  /** Resolves when all that was added is written. */
+  /** Resolves when all events added so far are written. */
   async written(): Promise<void> {
     while (this.writing) await this.writing
   }
 
-  /** Resolves when all is written. What comes later is dropped. */
+  /** Flushes and closes the spool. Later events are dropped. */
   async close(): Promise<void> {
     this.isClosed = true
     await this.written()
@@ -105,7 +108,7 @@ export class TrafficWriter {
     this.countParts()
   }
 
-  /** The reader deletes those that it has read. */
+  /** Counts the files on disk, because the reader deletes those it has read. */
   private countParts(): void {
     const { place, nowUs } = this.options
     this.parts = readdirSync(place.folder).length
