@@ -14,10 +14,10 @@ import {
 const TO_RETURNING = upTo('RETURNING')
 const TO_BRANCH = upTo('WHEN|RETURNING')
 const BRANCH = new RegExp(`\\bWHEN\\s+MATCHED\\b${TO_BRANCH}`, 'gi')
-/** The words before the next one that the pattern names. */
+/** Lazily matches any SQL with balanced parentheses, up to the next part of the pattern. */
 const SOME = `(?:[^()]|${BRACKETS})*?`
 
-/** Wrong changes of rows, and wrong counts of them. */
+/** Mutants that apply writes incorrectly or report wrong row counts. */
 export const WRITES = {
   'default-as-null': ofStatements(
     'DEFAULT in the values of an INSERT is NULL',
@@ -65,7 +65,7 @@ export const WRITES = {
   ),
   'update-sets-first-column': ofStatements(
     'an UPDATE of several columns changes only the first',
-    // The client sends the values of parameters, so their columns have to stay.
+    // Keep assignments with parameters, because the client binds values for them.
     inKind(
       'UPDATE',
       replacing(
@@ -119,7 +119,7 @@ export const WRITES = {
   ),
   'insert-loses-last-row': ofStatements(
     'an INSERT of several rows leaves out the last one',
-    // A row with parameters stays, because the client sends their values.
+    // Keep a row with parameters, because the client binds values for them.
     inKind(
       'INSERT',
       replacing(
@@ -160,19 +160,19 @@ export const WRITES = {
   ),
 }
 
-/** The tag of a statement that has changed rows, with their number. */
+/** Matches the command tag of a write, and captures its row count. */
 export const CHANGED = /^(INSERT 0|UPDATE|DELETE|MERGE) (\d+)$/
 
 const TABLE = '((?:\\w+|"[^"]+")(?:\\.(?:\\w+|"[^"]+"))*)'
 const INSERTED = new RegExp(`^\\s*insert\\s+into\\s+${TABLE}`, 'i')
 const CREATED = new RegExp(`^\\s*create\\s+(?:or\\s+replace\\s+)?table\\s+${TABLE}`, 'i')
-/** A column that is computed, with its name, its type and the formula in brackets. */
+/** Matches a generated column, and captures its name, type and parenthesized expression. */
 const GENERATED = new RegExp(
   `("[^"]+"|\\w+)([^(),]*(?:\\([^()]*\\))?[^(),]*)\\bgenerated\\s+always\\s+as\\s*(${BRACKETS})(?:\\s+virtual)?`,
   'gi',
 )
 
-/** Makes an ordinary column, which is computed once, when its row is inserted. */
+/** Replaces a generated column with a regular one that is computed only once, on insert. */
 function generatedOnce(): Interceptor {
   const updates: { readonly table: string; readonly sql: string }[] = []
   return async (asked, talk) => {

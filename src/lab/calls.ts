@@ -2,10 +2,13 @@ import type { MutantName } from '../faults/mutants.js'
 import type { Entry } from './entry.js'
 import type { Snapshot } from './snapshot.js'
 
-/** With what a node begins. It keeps nothing of its own: it loads the snapshot and executes the log after it. */
+/**
+ * A node's startup parameters. A node keeps no state of its own: it loads the snapshot and replays
+ * the log after it.
+ */
 export interface NodeStart {
   readonly name: string
-  /** For the databases that are attached as files; emptied when the node starts. */
+  /** The folder for attached database files. It is emptied when the node starts. */
   readonly directory: string
   /** The folder with the snapshots of all nodes. */
   readonly snapshots: string
@@ -20,27 +23,30 @@ export interface NodeStart {
 export interface NodeDuties {
   /** The leader takes the snapshots. */
   readonly leads: boolean
-  /** A mutant: it answers before it has executed what it answers for. */
+  /** Set by a mutant: the node serves reads before it has applied the writes that they must see. */
   readonly readsEarly: boolean
   readonly mutants: readonly MutantName[]
 }
 
-/** What the lab calls in a node. */
+/** The remote calls that the lab makes to a node. */
 export type NodeCalls = {
-  /** Resolves when the node answers clients, or with the reason why it does not. */
+  /** Resolves once the node accepts clients, or with the reason why it failed to start. */
   readonly start: (start: NodeStart) => Promise<{ readonly failure?: string }>
   readonly execute: (entries: readonly Entry[]) => void
-  /** The statement of this session was not logged, because no majority of the nodes is up. */
+  /** Reports that this session's statement was not logged, because there is no majority. */
   readonly refuse: (session: string) => void
   readonly assign: (duties: NodeDuties) => void
-  /** The number of entries that it has executed. */
+  /** The number of entries that the node has executed. */
   readonly progress: () => number
 }
 
-/** What a node calls in the lab. */
+/** The remote calls that a node makes to the lab. */
 export type LabCalls = {
   readonly log: (entry: Entry) => void
-  /** Whether a majority of the nodes is up. What was logged before has arrived with the answer. */
+  /**
+   * Whether a majority of the nodes is up. All earlier log entries reach the node before the
+   * response does.
+   */
   readonly confirm: () => boolean
   readonly keep: (snapshot: Snapshot) => void
 }

@@ -13,7 +13,7 @@ import {
 } from './daemon.js'
 import { type Lab, startLab } from './lab.js'
 
-/** The process that `lab up` starts in the background. It runs a lab and takes requests over HTTP on loopback. */
+// The background process that `lab up` starts. It runs a lab and serves HTTP requests on loopback.
 type Options = LabUpOptions & { readonly directory: string }
 
 process.once('message', (options: Options) => {

@@ -6,12 +6,12 @@ import { UsageError } from '../model/errors.js'
 import { programFile } from '../targets/processes/package-folder.js'
 import type { LabEndpoint, NodeReport } from './lab.js'
 
-/** Where the lab that `lab up` starts keeps its data, below the working directory. */
+/** The default data folder for `lab up`, relative to the working directory. */
 export const LAB_DIRECTORY = join('.goldeneye', 'lab')
 const DESCRIPTION = 'lab.json'
 const ANSWER_TIMEOUT_MS = 60_000
 
-/** What can be done to one node. `promote` moves the leadership to it. */
+/** The actions available for one node. `promote` makes it the leader. */
 export const LAB_ACTIONS = [
   'kill',
   'stop',
@@ -40,17 +40,20 @@ export interface LabState {
   readonly nodes: readonly NodeReport[]
 }
 
-/** How to reach the supervisor. Only the owner of the file can read it. */
+/** The contents of lab.json, which says how to reach the supervisor. Only its owner can read the file. */
 export interface LabFile {
   readonly pid: number
   readonly port: number
   readonly token: string
 }
 
-/** What the supervisor tells the process that has started it. */
+/** The supervisor's startup result, sent to its parent. */
 export type StartAnswer = { readonly state: LabState } | { readonly error: string }
 
-/** Starts a lab that goes on when this process ends. Throws UsageError when one is up there, or when it fails. */
+/**
+ * Starts a lab that outlives this process. Throws UsageError if startup fails or a lab is already
+ * running in the directory.
+ */
 export async function labUp(options: LabUpOptions = {}): Promise<LabState> {
   const directory = resolve(options.directory ?? LAB_DIRECTORY)
   if (await isUp(directory)) {
@@ -88,7 +91,7 @@ function makeFolder(directory: string): void {
   }
 }
 
-/** Stops every node and the supervisor; the data stays. Throws UsageError when no lab is up there. */
+/** Stops every node and the supervisor, and keeps the data. Throws UsageError if no lab is running there. */
 export async function labDown(directory?: string): Promise<void> {
   await call('down', '', directory)
   rmSync(descriptionIn(directory), { force: true })
@@ -98,7 +101,7 @@ export function labStatus(directory?: string): Promise<LabState> {
   return call('status', '', directory)
 }
 
-/** Does something to one node, and gives the state after it. Throws UsageError when it cannot be done. */
+/** Applies an action to one node and returns the new state. Throws UsageError on failure. */
 export function labAct(action: LabAction, node: string, directory?: string): Promise<LabState> {
   return call(action, node, directory)
 }
@@ -118,7 +121,7 @@ async function isUp(directory: string): Promise<boolean> {
   )
 }
 
-/** Asks the supervisor, and gives the state of the lab after it. */
+/** Sends a request to the supervisor and returns the lab's new state. */
 async function call(
   request: LabAction | 'status' | 'down',
   node: string,

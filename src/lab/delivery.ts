@@ -4,7 +4,10 @@ import type { Entry } from './entry.js'
 import type { Log } from './log.js'
 import type { NodeProcess } from './node-process.js'
 
-/** How long the leader goes on alone before it is killed, with the mutant that loses what it has written then. */
+/**
+ * With the writes-lost-with-leader mutant: how long the leader acknowledges unreplicated writes
+ * before it is killed.
+ */
 const ALONE_MS = 500
 
 interface DeliveryPlace {
@@ -14,9 +17,12 @@ interface DeliveryPlace {
   readonly isFaulty: (node: NodeProcess) => boolean
 }
 
-/** Brings the entries of the log to the nodes. */
+/** Replicates log entries to the nodes. */
 export class Delivery {
-  /** With one mutant: the only node that gets what is written now, and until when. */
+  /**
+   * With the writes-lost-with-leader mutant: the only node that currently receives entries, and
+   * until when.
+   */
   private alone: { readonly node: NodeProcess; readonly until: Promise<void> } | undefined
   private faultyCount = 0
 
@@ -31,12 +37,15 @@ export class Delivery {
     }
   }
 
-  /** Resolves when this node has been told of everything that was acknowledged. */
+  /** Resolves once all acknowledged entries have been sent to this node. */
   async reached(node: NodeProcess): Promise<void> {
     if (node !== this.alone?.node) await this.alone?.until
   }
 
-  /** With one mutant, what the leader acknowledges in its last moments is lost. Resolves when it can be killed. */
+  /**
+   * With the writes-lost-with-leader mutant, isolates the leader briefly and then discards what it
+   * acknowledged. Resolves when it can be killed.
+   */
   async leaveAlone(node: NodeProcess): Promise<void> {
     const { nodes, log, fault } = this.place
     const wrong = fault()

@@ -12,11 +12,14 @@ export interface Login {
   readonly database: string
 }
 
-/** One connection. It answers one call at a time; only `cancel` may come in between. Errors are EngineError. */
+/** One connection. It handles one call at a time, except for `cancel`. Calls throw EngineError. */
 export interface EngineSession {
-  /** Splits a text into its statements with DuckDB's own parser. */
+  /** Splits SQL into statements, checked by DuckDB's parser. */
   split(sql: string): Promise<readonly string[]>
-  /** Parses and binds one statement without executing it. A type is undefined where the client declared none. */
+  /**
+   * Parses and binds one statement without executing it. A type is undefined if the client did not
+   * declare it.
+   */
   describe(sql: string, parameterTypes: readonly (string | undefined)[]): Promise<Description>
   execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult>
   status(): TransactionStatus
@@ -24,7 +27,10 @@ export interface EngineSession {
   close(): Promise<void>
 }
 
-/** A parameter as text, which DuckDB casts to its type. The type is undefined where the client declared none. */
+/**
+ * A parameter as text, which DuckDB casts to its type. The type is undefined if the client did not
+ * declare it.
+ */
 export interface EngineParameter {
   readonly type: string | undefined
   readonly text: string | null
@@ -32,7 +38,10 @@ export interface EngineParameter {
 
 export interface EngineResult {
   readonly columns: readonly ResultColumn[] | undefined
-  /** Empty where there are no columns. Values as node-api has them, but a STRUCT may be `{fields: [value, ...]}`. */
+  /**
+   * Empty if there are no columns. Values are in node-api's representation, but a STRUCT may be
+   * `{fields: [value, ...]}`.
+   */
   readonly rows: readonly (readonly unknown[])[]
   /** PostgreSQL's command tag without the count: `SELECT`, `INSERT`, `CREATE TABLE`, `BEGIN`, ... */
   readonly verb: string
@@ -40,7 +49,7 @@ export interface EngineResult {
   readonly affected: number | undefined
 }
 
-/** The error of a statement. `sqlstate` replaces the one of the error class where it is set. */
+/** A statement's error. If `sqlstate` is set, it overrides the error class's default. */
 export class EngineError extends Error {
   override readonly name = 'EngineError'
   constructor(

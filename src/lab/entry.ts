@@ -1,11 +1,11 @@
 import type { EngineParameter, Login } from './engine.js'
 
-/** What the clients of all nodes do. Every node executes the entries of the lab's log in their order. */
+/** A client action in the lab's replicated log. Every node executes the entries in order. */
 export type Entry =
   | Execute
   | Describe
   | Abort
-  /** Ends all sessions whose names begin with this. */
+  /** Closes all sessions whose ids start with `sessions`. */
   | { readonly kind: 'close'; readonly sessions: string }
 
 /** One statement. now() and uuid() are already replaced by values. */
@@ -15,25 +15,37 @@ export interface Execute {
   readonly login: Login
   readonly sql: string
   readonly parameters: readonly EngineParameter[]
-  /** What it leaves in its session: a setting, or something that only a connection can hold, such as a temporary table. */
+  /**
+   * The session state that the statement creates: a setting, or a connection-local object such as a
+   * temporary table.
+   */
   readonly leaves?: 'setting' | 'temporary'
-  /** How often it is executed where a mutant is on; else once. */
+  /** Set by a mutant to skip or duplicate the statement. The default is to execute it once. */
   readonly times?: 0 | 2
 }
 
-/** A Parse in a transaction. DuckDB takes its snapshot of a database when it first binds a statement to it, so every node must do so at the same place. */
+/**
+ * A Parse in a transaction. DuckDB takes its snapshot of a database when it first binds a statement
+ * to it, so every node must bind at the same log position.
+ */
 export interface Describe extends Pick<Execute, 'session' | 'login' | 'sql'> {
   readonly kind: 'describe'
-  /** The declared type of each parameter, or an empty text where it has none. */
+  /** The declared type of each parameter, or an empty string if it has none. */
   readonly types: readonly string[]
 }
 
-/** A statement of a transaction was interrupted at the node of its client, so no node goes on with it. */
+/**
+ * A statement in a transaction was interrupted on its client's node, so all other nodes must abort
+ * it, too.
+ */
 export interface Abort {
   readonly kind: 'abort'
   readonly session: string
-  /** The place of the statement in the log. */
+  /** The statement's log index. */
   readonly index: number
-  /** Whether the transaction is rolled back at once: each node has locked others of the rows that it changed. */
+  /**
+   * Whether to roll back immediately. This is needed for writes, because each node may have locked
+   * a different subset of the rows.
+   */
   readonly undoes: boolean
 }

@@ -17,7 +17,7 @@ export const LAB_ACTIONS: ReadonlySet<NodeAction> = new Set(
   (Object.keys(ACTS) as NodeAction[]).filter((action) => canPause() || action !== 'pause'),
 )
 
-/** What clients of a run may do to the nodes of its lab. */
+/** Lets a run inject faults into the nodes of its lab. */
 export function labControl(lab: Lab): NodeControl {
   return {
     nodes: lab.endpoints.map(({ name }) => name),
@@ -26,7 +26,7 @@ export function labControl(lab: Lab): NodeControl {
       lab.endpoints.find(({ host, port }) => address === `${host}:${port}`)?.name,
     leader: async () => lab.leader(),
     act: async (action, node) => ACTS[action]?.(lab, node),
-    // A node is up once it has executed what was in the log when it started.
+    // A node counts as up once it has replayed the log as of its start.
     whyUnhealthy: async () => {
       const down = (await lab.status()).find(({ state }) => state !== 'up')
       return down && `${down.name} is ${down.state}`

@@ -12,7 +12,7 @@ import type { Snapshot } from './snapshot.js'
 import { entriesAtStart, repeatedAtEnd } from './wrong-entries.js'
 
 const NODES = 3
-/** Few enough that a node that starts has soon executed the log after the last snapshot. */
+/** Small enough that a starting node quickly replays the log after the last snapshot. */
 const SNAPSHOT_EVERY = 500
 
 export interface LabOptions {
@@ -21,26 +21,26 @@ export interface LabOptions {
   /** Where the lab keeps its data. Default: a new directory, which `close` deletes. */
   readonly directory?: string
   readonly mutations?: Mutations
-  /** How many entries of the log are between two snapshots. */
+  /** The number of log entries between snapshots. */
   readonly snapshotEvery?: number
-  /** The file of a DuckDB library that the nodes use in place of the one that goldeneye brings along. */
+  /** The path of a DuckDB library for the nodes to use instead of the bundled one. */
   readonly library?: string
-  /** A folder outside of the nodes' own whose files a SELECT may read. */
+  /** An additional folder, outside the nodes' own, whose files a SELECT may read. */
   readonly copies?: string
 }
 
-/** The address of one node for clients. It stays the same when the node is started again. */
+/** A node's client address. It stays the same across restarts. */
 export interface LabEndpoint {
   readonly name: string
   readonly host: string
   readonly port: number
 }
 
-/** The state of one node. The positions are numbers of entries in the log. */
+/** The state of one node. The indexes are log positions. */
 export interface NodeReport {
   readonly name: string
   readonly state: 'up' | 'paused' | 'down' | 'damaged'
-  /** Why it does not start. */
+  /** Why the node failed to start. */
   readonly reason?: string
   readonly role?: 'leader' | 'follower'
   readonly term?: number
@@ -51,7 +51,7 @@ export interface NodeReport {
   readonly leader?: string
 }
 
-/** Starts a cluster. Throws where fewer than a majority of its nodes start, and leaves nothing running then. */
+/** Starts a cluster. If fewer than a majority of the nodes start, stops them all and throws. */
 export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const temporary = options.directory === undefined ? ownFolder('goldeneye-lab-') : undefined
   const directory = temporary?.path ?? resolve(options.directory ?? '')
@@ -67,7 +67,7 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   }
 }
 
-/** A running cluster: it keeps the log of all clients, which every node executes. Whoever started it closes it. */
+/** A running cluster. It holds the shared log that every node executes. The creator must call `close`. */
 export class Lab implements LabOfNodes {
   readonly endpoints: readonly LabEndpoint[]
   private readonly nodes: readonly NodeProcess[]
@@ -77,7 +77,7 @@ export class Lab implements LabOfNodes {
   private term = 0
   private mutations: Mutations
   private isClosing = false
-  /** The nodes that were ended by order. */
+  /** The nodes that were stopped on purpose. */
   private readonly ended_ = new Set<NodeProcess>()
 
   constructor(
@@ -104,7 +104,7 @@ export class Lab implements LabOfNodes {
     await this.assign()
   }
 
-  /** Undefined while no node leads. */
+  /** The leader's name, or undefined if there is no leader. */
   leader(): string | undefined {
     return this.leading?.name
   }
@@ -113,7 +113,7 @@ export class Lab implements LabOfNodes {
     return this.nodes.flatMap(({ processId }) => processId ?? [])
   }
 
-  /** The nodes that have ended by themselves, or did not start, and why if they have said it. */
+  /** The nodes that crashed or failed to start, with the reason if known. */
   died(): readonly Pick<NodeReport, 'name' | 'reason'>[] {
     return this.nodes
       .filter((node) => node.processId === undefined && !this.ended_.has(node))
@@ -124,7 +124,10 @@ export class Lab implements LabOfNodes {
     return Promise.all(this.nodes.map((node) => this.report(node)))
   }
 
-  /** Kills a node as `kill -9` does. If it led, another one leads when this resolves, unless no majority is left. */
+  /**
+   * Kills a node as `kill -9` does. If it was the leader and a majority remains, there is a new
+   * leader when this resolves.
+   */
   async kill(name: string, signal?: 'SIGTERM'): Promise<void> {
     const node = this.node(name)
     this.ended_.add(node)
@@ -132,25 +135,28 @@ export class Lab implements LabOfNodes {
     await node.kill(signal)
   }
 
-  /** Lets the node end by itself. */
+  /** Stops a node with SIGTERM. */
   async stop(name: string): Promise<void> {
     await this.kill(name, 'SIGTERM')
   }
 
-  /** Starts a node, after stopping it if it is up. Throws with the node's message where it does not start. */
+  /** Starts a node, stopping it first if it is up. Throws with the node's message if it fails to start. */
   async restart(name: string): Promise<void> {
     await this.stop(name)
     await this.start(this.node(name))
     await this.assign()
   }
 
-  /** Freezes a node: it answers nobody, and its connections stay open. If it led, another one leads when this resolves. */
+  /**
+   * Freezes a node: it stops responding, but its connections stay open. If it was the leader, a new
+   * one is elected before this resolves.
+   */
   async pause(name: string): Promise<void> {
     const node = this.node(name)
     if (!node.isUp && !node.isPaused)
       throw new Error(`${name} is down; restart it before it is paused`)
     node.hasFailed = true
-    // The node has to know of its faults before it stands still.
+    // The node must learn its faults before it is frozen.
     if (this.fault) await this.assign()
     node.pause()
     await this.assign()
@@ -161,7 +167,7 @@ export class Lab implements LabOfNodes {
     await this.assign()
   }
 
-  /** Deletes the files of a node, which must be down. It makes them again when it is started. */
+  /** Deletes the files of a node, which must be down. The node rebuilds them when it starts. */
   async wipe(name: string): Promise<void> {
     const node = this.node(name)
     if (node.processId !== undefined)
@@ -179,13 +185,16 @@ export class Lab implements LabOfNodes {
     await this.assign()
   }
 
-  /** Switches the mutants of new connections on every node. Faults of replication begin and end at once. */
+  /**
+   * Changes the mutants on every node. Proxy mutants apply to new connections, and replication
+   * mutants immediately.
+   */
   async mutate(mutations: Mutations): Promise<void> {
     this.mutations = mutations
     await this.assign()
   }
 
-  /** Ends every node. The data stay in the directory, if it was given. */
+  /** Kills every node. The data is kept if the caller supplied the directory. */
   async close(): Promise<void> {
     this.isClosing = true
     await Promise.all(this.nodes.map((node) => node.kill()))
@@ -210,7 +219,7 @@ export class Lab implements LabOfNodes {
     return this.hasMajority()
   }
 
-  /** Lets the log begin after a snapshot, unless a node is loading the one before it. */
+  /** Truncates the log up to a snapshot, unless a node is still loading the previous one. */
   keep(snapshot: Snapshot): void {
     if (this.nodes.some(({ isUp, processId }) => processId !== undefined && !isUp)) return
     this.history.beginAfter(snapshot)
@@ -263,7 +272,7 @@ export class Lab implements LabOfNodes {
     })
   }
 
-  /** Chooses a leader where there is none, and tells each node what it has to do. */
+  /** Elects a leader if there is none, and sends each node its role and mutants. */
   private async assign(): Promise<void> {
     if (!this.leading?.isUp) {
       this.leading = this.hasMajority() ? this.nodes.find(({ isUp }) => isUp) : undefined

@@ -8,19 +8,19 @@ export interface LocalEngineOptions {
   /** `:memory:` or a file. */
   readonly path: string
   readonly threads?: number
-  /** DuckDB's own configuration, by its names. */
+  /** DuckDB configuration options. */
   readonly config?: Readonly<Record<string, string>>
-  /** The only folders whose files it can use (see confine); undefined for all. */
+  /** The only folders that DuckDB may access (see confine). Undefined allows all. */
   readonly folders?: readonly string[]
 }
 
-/** An engine over one DuckDB in this process. Closing it closes the sessions that are still open. */
+/** An engine backed by one in-process DuckDB. Closing it closes any open sessions. */
 export interface LocalEngine {
   open(): Promise<EngineSession>
   close(): Promise<void>
 }
 
-/** Each session is a connection of its own, in UTC. Throws node-api's error if DuckDB cannot be opened. */
+/** Each session gets its own connection, in UTC. Throws node-api's error if DuckDB cannot be opened. */
 export async function openLocalEngine(options: LocalEngineOptions): Promise<LocalEngine> {
   const { path, threads = 1, config = {}, folders } = options
   keepByteOrderMarks()

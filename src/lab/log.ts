@@ -16,7 +16,7 @@ interface SavedLog {
   readonly entries: readonly Entry[]
 }
 
-/** What the clients of all nodes have written: the last snapshot, and the entries after it. */
+/** The cluster's log: the latest snapshot and the entries after it. */
 export class Log {
   snapshot: Snapshot | undefined
   entries: Entry[] = []
@@ -24,7 +24,7 @@ export class Log {
   readonly snapshots: string
   private readonly file: string
 
-  /** Goes on with the log that is in this folder, if there is one. */
+  /** Resumes the log saved in this folder, if there is one. */
   constructor(directory: string) {
     this.snapshots = join(directory, 'snapshots')
     this.file = join(directory, 'log.json')
@@ -39,7 +39,10 @@ export class Log {
     return (this.snapshot?.index ?? 0) + this.entries.length
   }
 
-  /** Lets the log begin after this snapshot, unless a later one was there first: a node may stand still while it makes one. */
+  /**
+   * Truncates the log up to this snapshot. Ignores an outdated one, which a node may send if it was
+   * paused while taking it.
+   */
   beginAfter(snapshot: Snapshot): void {
     const count = snapshot.index - (this.snapshot?.index ?? 0)
     if (count <= 0) return

@@ -13,9 +13,9 @@ import { interruptionOf } from './statement/interruption.js'
 
 /** DuckDB's CHECKPOINT fails while another connection reads. */
 const NEEDS_QUIET = /^\s*(force\s+checkpoint|checkpoint|vacuum)\b/i
-/** A snapshot cannot say how such a database was attached. */
+/** A snapshot cannot record how such a database was attached. */
 const NOT_SAVED = /^\s*attach\b[\s\S]*\b(?:hidden|encryption_key)\b/i
-/** How late a write is there, with the mutant that reads too early. */
+/** How long the reads-early mutants delay a write. */
 const STALE_MS = 30
 
 const INTERRUPTED = new EngineError('INTERRUPT Error: Interrupted!', 'interrupt')
@@ -24,42 +24,45 @@ export const NO_MAJORITY = new EngineError('no majority of the nodes is up', 'ot
 interface MachineOptions {
   readonly engine: LocalEngine
   readonly gate: ReadGate
-  /** The number of the last entry that the database holds already. */
+  /** The index of the last entry that the database already contains. */
   readonly index: number
-  /** Sends an entry to the log. It comes back by `push`, in its place. */
+  /** Appends an entry to the log. It comes back through `push`, in log order. */
   readonly log: (entry: Entry) => void
-  /** Whether it has the fault that clients get the answer to a write before the write is there. */
+  /** Whether a mutant makes this node acknowledge writes before applying them. */
   readonly readsEarly: () => boolean
-  /** Called between two entries. It may take long. */
+  /** Called between two entries. May be slow. */
   readonly between?: (index: number) => Promise<void>
 }
 
-/** A session of the cluster, with a connection of its own on this node. */
+/** A cluster session, with its own connection on this node. */
 export interface MachineSession {
   readonly login: Login
   readonly engine: EngineSession
-  /** The settings that it has made, in order. */
+  /** The session's setting statements, in order. */
   readonly settings: string[]
   /** Whether it has temporary objects or prepared statements. */
   hasTemporary: boolean
 }
 
-/** The client of a statement that is in the log, or on its way there. */
+/** A client that waits for a statement submitted to the log. */
 interface Waiting {
   readonly resolve: (answer: EngineResult | Description) => void
   readonly reject: (error: EngineError) => void
 }
 
-/** This node's DuckDB, which executes the entries of the log one at a time and answers the clients of this node. */
+/**
+ * A node's state machine. It executes log entries on DuckDB one at a time and returns results to
+ * this node's clients.
+ */
 export class Machine {
   readonly sessions = new Map<string, MachineSession>()
-  /** Resolves when everything that has come so far is executed. */
+  /** Resolves when all entries received so far have been executed. */
   done: Promise<void> = Promise.resolve()
-  /** The number of the last entry that was begun. */
+  /** The index of the last entry that was started. */
   index: number
   private running: { readonly id: string; readonly engine: EngineSession } | undefined
   private readonly clients = new Map<string, Waiting>()
-  /** Statements that were interrupted before this node came to them. */
+  /** Indexes of statements that were interrupted before this node reached them. */
   private readonly interrupted = new Set<number>()
   private isUnsaved = false
 
@@ -67,7 +70,10 @@ export class Machine {
     this.index = options.index
   }
 
-  /** Whether a snapshot is possible: no transaction is open, and there is nothing that a snapshot cannot hold. */
+  /**
+   * Whether a snapshot is possible: no transaction is open, and no state exists that a snapshot
+   * cannot store.
+   */
   get isQuiet(): boolean {
     const sessions = [...this.sessions.values()]
     const isIdle = ({ engine, hasTemporary }: MachineSession) =>
@@ -82,7 +88,7 @@ export class Machine {
     }
   }
 
-  /** Has every node execute or describe a statement, and gives this node's answer. */
+  /** Makes every node execute or describe a statement, and returns this node's result. */
   submit(entry: Execute): Promise<EngineResult>
   submit(entry: Describe): Promise<Description>
   submit(entry: Execute | Describe): Promise<EngineResult | Description> {
@@ -125,7 +131,7 @@ export class Machine {
     for (const sql of settings) await attempt(session.engine, sql)
   }
 
-  /** Ends the sessions whose names begin with this. */
+  /** Closes the sessions whose ids start with the prefix. */
   async close(names: string): Promise<void> {
     for (const [id, { engine }] of this.sessions) {
       if (!id.startsWith(names)) continue
@@ -165,7 +171,7 @@ export class Machine {
     const client = this.clients.get(id)
     this.running = { id, engine: session.engine }
     try {
-      // As if it had never come, so that its client sends it again.
+      // Reject a skipped entry as if it was never logged, so that its client retries.
       if (times === 0) client?.reject(NO_MAJORITY)
       else if (client) client.resolve(await this.answered(session, entry))
       else for (let left = times; left > 0; left -= 1) await this.once(session, entry)
@@ -181,7 +187,10 @@ export class Machine {
     }
   }
 
-  /** With one mutant, a client gets the answer to a write before the write is there. */
+  /**
+   * Executes an entry for a local client. The reads-early mutants return a write's result before
+   * applying it.
+   */
   private async answered(session: MachineSession, entry: Execute): Promise<EngineResult> {
     const { engine } = session
     const isEarly = this.options.readsEarly() && engine.status() === 'I'
@@ -195,7 +204,7 @@ export class Machine {
 
   private once({ engine }: MachineSession, { sql, parameters }: Execute): Promise<EngineResult> {
     const file = attachedFile(sql)
-    // DuckDB makes the file, and not the folder around it.
+    // DuckDB creates the file but not its folder.
     if (file) mkdirSync(dirname(file.path), { recursive: true })
     // Otherwise the files of all cases pile up, and every snapshot copies them.
     const [, finishedCase] = /^DROP SCHEMA "(goldeneye_\w+)" CASCADE$/.exec(sql) ?? []
@@ -204,13 +213,16 @@ export class Machine {
     return NEEDS_QUIET.test(sql) ? this.options.gate.exclusively(run) : run()
   }
 
-  /** The client gets its answer when all nodes have the same state of the transaction. */
+  /**
+   * Logs an abort entry. The client gets its error only when that entry executes, so all nodes
+   * agree on the transaction's state.
+   */
   private tellInterrupted(session: string, sql: string): void {
     const undoes = interruptionOf(sql) !== 'always'
     this.options.log({ kind: 'abort', session, index: this.index, undoes })
   }
 
-  /** Executes an error, so that the transaction fails on each node, however far the statement had come. */
+  /** Forces an error, so that the transaction fails on every node however far the statement got. */
   private async abort({ session, undoes }: Abort): Promise<void> {
     const engine = this.sessions.get(session)?.engine
     if (engine && engine.status() !== 'I') {

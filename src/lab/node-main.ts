@@ -5,7 +5,7 @@ import type { LabCalls, NodeDuties, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
 import { type ClosedNode, type PresentDuties, startNode } from './node.js'
 
-/** The process of one node. */
+// The entry point of a node process.
 const duties: PresentDuties = { leads: false, readsEarly: false, mutants: new Set() }
 let node: Promise<ClosedNode>
 
@@ -32,5 +32,5 @@ const lab: Channel<LabCalls> = new Channel(process, {
 
 readNullVectors()
 
-// The supervisor is gone. Not exit(), which would wait for the statements that are running.
+// The supervisor is gone. Use SIGKILL, because exit() would wait for running statements.
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'))

@@ -8,13 +8,16 @@ import type { NodeCalls, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
 import type { Snapshot } from './snapshot.js'
 
-/** More threads than there are connections that may run slow statements at the same time. */
+/**
+ * The thread pool size. It must exceed the number of connections that may run slow statements
+ * concurrently.
+ */
 const THREADS = '32'
 const STDERR_LENGTH_MAX = 4_000
 
 export interface LabOfNodes {
   log(entry: Entry, from: NodeProcess): void
-  /** Whether a majority is up. The node has been told before of everything that was acknowledged. */
+  /** Whether a majority is up. Resolves only after all acknowledged entries were sent to the node. */
   confirm(from: NodeProcess): Promise<boolean>
   keep(snapshot: Snapshot): void
   ended(node: NodeProcess): void
@@ -25,13 +28,13 @@ export function canPause(): boolean {
   return process.platform !== 'win32'
 }
 
-/** The process of one node, which may end and be started again. */
+/** A node's process, which can be killed and restarted. */
 export class NodeProcess {
-  /** Frozen by order: the process is there, and does nothing. */
+  /** Whether the process is suspended with SIGSTOP. */
   isPaused = false
   /** Whether it was ever paused or down. */
   hasFailed = false
-  /** Why it did not start, if it did not. */
+  /** The reason, if the node failed to start. */
   failure: string | undefined
   private child: ChildProcess | undefined
   private channel: Channel<NodeCalls> | undefined
@@ -42,7 +45,7 @@ export class NodeProcess {
     private readonly lab: LabOfNodes,
   ) {}
 
-  /** Whether it answers clients. */
+  /** Whether the node serves clients. */
   get isUp(): boolean {
     return this.hasStarted && !this.isPaused
   }
@@ -51,7 +54,7 @@ export class NodeProcess {
     return this.child?.pid
   }
 
-  /** Resolves when the node answers clients. Throws with the reason where it does not. */
+  /** Resolves once the node serves clients. Throws with the reason if it fails to start. */
   async start(start: NodeStart): Promise<void> {
     this.failure = undefined
     let said = ''
@@ -114,7 +117,8 @@ export class NodeProcess {
 function forkNode({ library, directory }: NodeStart): ChildProcess {
   return fork(programFile('src/lab/node-main.ts'), [], {
     execArgv: packageArguments(),
-    // In a process group of its own, so that Ctrl-C reaches only the supervisor. The node ends with the supervisor.
+    // Use a separate process group, so that Ctrl-C reaches only the supervisor. The node exits with
+    // the supervisor.
     detached: true,
     env: {
       UV_THREADPOOL_SIZE: THREADS,

@@ -11,17 +11,17 @@ import { ReadGate } from './read-gate.js'
 import { ClusterSession } from './session.js'
 import { SnapshotTaker } from './snapshot.js'
 
-/** What a node does besides executing the log. It may change at any time. */
+/** A node's current role and mutants, which may change at any time. */
 export interface PresentDuties {
   leads: boolean
   readsEarly: boolean
   readonly mutants: Set<MutantName>
 }
 
-/** A node that executes the log, and does not answer clients yet. */
+/** A node that executes the log but does not accept clients yet. */
 export interface ClosedNode {
   readonly machine: Machine
-  /** Answers clients as soon as everything that has come so far is executed. */
+  /** Starts accepting clients once all entries received so far have been executed. */
   readonly open: () => Promise<void>
 }
 

@@ -2,7 +2,7 @@ import type { TransactionStatus } from '../model/outcome.js'
 import type { Description } from '../targets/duckdb/describe.js'
 import type { EngineParameter, EngineResult, EngineSession } from './engine.js'
 
-/** A session that passes every call on to another one. Whoever extends it overrides the calls that it changes. */
+/** A session that delegates every call to another. Subclasses override the calls that they change. */
 export class PassingSession implements EngineSession {
   constructor(protected inner: EngineSession) {}
 

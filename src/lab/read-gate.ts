@@ -1,4 +1,7 @@
-/** Lets reads run beside the entries of the log, except for those that need quiet, such as DuckDB's CHECKPOINT. */
+/**
+ * Lets reads run concurrently with log entries, except entries that need exclusive access, such as
+ * DuckDB's CHECKPOINT.
+ */
 export class ReadGate {
   private readonly readers = new Set<Promise<unknown>>()
   private closed: Promise<unknown> | undefined
@@ -10,7 +13,7 @@ export class ReadGate {
     return reading.finally(() => this.readers.delete(reading))
   }
 
-  /** Runs a call while nobody reads. There is one such call at a time. */
+  /** Runs a call while no read is active. Only one such call may run at a time. */
   async exclusively<T>(call: () => Promise<T>): Promise<T> {
     const result = Promise.allSettled(this.readers).then(call)
     this.closed = result.catch(() => undefined)

@@ -6,7 +6,10 @@ export type ReadLevel = 'local' | 'linearizable'
 
 export const READ_LEVEL_SETTING = 'goldeneye_lab.reads'
 
-/** What SET, RESET and SHOW of the read level do; undefined for any other statement. Throws for an unknown level. */
+/**
+ * Handles SET, RESET and SHOW of the read level. Returns undefined for other statements, and throws
+ * for an unknown level.
+ */
 export function readLevelStatement(
   sql: string,
   present: ReadLevel,
@@ -22,7 +25,7 @@ export function readLevelStatement(
   return { level: toReadLevel(rest[4] ?? ''), result: done('SET') }
 }
 
-/** Throws EngineError for anything that is no read level. */
+/** Throws EngineError if the text is not a read level. */
 export function toReadLevel(text: string): ReadLevel {
   const level = text.replaceAll("'", '').toLowerCase()
   if (level === 'local' || level === 'linearizable') return level

@@ -15,23 +15,26 @@ import { bindVolatile } from './statement/bind-volatile.js'
 import { handlingOf } from './statement/classify.js'
 import { interruptionOf } from './statement/interruption.js'
 
-/** As long as a node takes to start again, so that what needs a majority waits for it. */
+/** How long a statement waits for a majority. This is long enough for a node to restart. */
 const MAJORITY_WAIT_MS = 3_000
 const RETRY_MS = 50
 
 export interface SessionHost {
   readonly machine: Machine
   readonly gate: ReadGate
-  /** Resolves when the node has executed every acknowledged write; throws where no majority is up. */
+  /** Resolves when the node has executed every acknowledged write. Throws if there is no majority. */
   readonly catchUp: () => Promise<void>
   /** Ends the session on all nodes. */
   readonly end: () => void
 }
 
-/** A client's session. Its node answers reads by itself; everything else goes through the log to all nodes. */
+/**
+ * A client's session. Its node serves reads locally. Everything else is replicated to all nodes
+ * through the log.
+ */
 export class ClusterSession implements EngineSession {
   private level: ReadLevel = 'local'
-  /** Interrupts what the client waits for, where that is possible. */
+  /** Interrupts the current statement, if possible. */
   private interrupt: (() => void) | undefined
   private isLogged = false
 
@@ -47,7 +50,8 @@ export class ClusterSession implements EngineSession {
 
   async split(sql: string): Promise<readonly string[]> {
     const texts = splitStatements(sql).map(({ text }) => text)
-    // DuckDB 2.0 refuses a setting whose name has a dot, and the read level is none of DuckDB's.
+    // Bypass DuckDB for the read level: it is not a DuckDB setting, and DuckDB 2.0 rejects setting
+    // names with a dot.
     if (texts.some((text) => readLevelStatement(text, this.level))) return texts
     return this.engine.split(sql)
   }
@@ -73,7 +77,7 @@ export class ClusterSession implements EngineSession {
     }
     const handling = handlingOf(sql)
     if (handling.kind === 'refuse') throw notReplicated(handling.because)
-    // A read of a transaction may fail, and then the transaction has to fail on each node.
+    // Reads in a transaction are logged, because a failed read must abort the transaction on every node.
     if (handling.kind === 'read' && this.status() === 'I')
       return this.interruptible(
         () => this.engine.cancel(),
@@ -120,14 +124,17 @@ export class ClusterSession implements EngineSession {
     )
   }
 
-  /** A write outside of a transaction goes on, because another node may have committed it. */
+  /**
+   * Interrupts a logged statement in a transaction. An autocommit write is never interrupted,
+   * because another node may have committed it.
+   */
   private async interruptLogged(sql: string): Promise<void> {
     const { machine, gate } = this.host
     const { interrupt } = this
     const interruption = interruptionOf(sql)
     const isDrawn =
       interruption === 'without-sequences' && (await gate.read(() => machine.hasSequences()))
-    // The client may have its answer by now, and wait for another one.
+    // By now the statement may have finished, and the client may be waiting for the next one.
     if (interruption !== 'never' && !isDrawn && this.interrupt === interrupt)
       machine.interrupt(this.id)
   }
@@ -139,7 +146,10 @@ export class ClusterSession implements EngineSession {
     })
   }
 
-  /** On the session's own connection: now() is the start of its transaction, and dates depend on its time zone. */
+  /**
+   * Evaluates on the session's own connection, because now() is its transaction's start time and
+   * dates depend on its time zone.
+   */
   private async evaluate(expressions: readonly string[]): Promise<readonly string[]> {
     const shown = expressions.map((_, at) => `CAST(e${at} AS VARCHAR), typeof(e${at})`).join(', ')
     const named = expressions.map((expression, at) => `${expression} AS e${at}`).join(', ')

@@ -4,25 +4,25 @@ import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import { EngineError, type EngineSession, type Login } from './engine.js'
 import type { MachineSession } from './machine.js'
 
-/** DuckDB's name of the database in memory, which it has from the start. */
+/** The name of DuckDB's default in-memory database. */
 const MAIN = 'memory'
-/** The name under which a file of a snapshot is attached while it is written or read. */
+/** The alias under which a snapshot file is attached while it is written or read. */
 const COPY = 'goldeneye_lab_snapshot'
 /** The folder with the files of attached databases. */
 const FILES = 'files'
 
-/** What the entries of the log up to `index` have made. The data are in files, in a folder that is called like the index. */
+/** The state after applying the log up to `index`. The data files are in a folder named after the index. */
 export interface Snapshot {
   readonly index: number
   readonly databases: readonly SavedDatabase[]
   readonly sessions: readonly SavedSession[]
-  /** Settings of the process that differ from those at its start. */
+  /** Global settings that have changed since the process started. */
   readonly settings: readonly (readonly [name: string, value: string])[]
 }
 
 interface SavedDatabase {
   readonly name: string
-  /** Below the working directory of a node; undefined for one in memory. */
+  /** Relative to a node's working directory. Undefined for an in-memory database. */
   readonly path?: string
   readonly isReadOnly: boolean
 }
@@ -47,7 +47,7 @@ export class SnapshotTaker {
     return new SnapshotTaker(admin, folder, await settingsOf(admin))
   }
 
-  /** Makes a snapshot while nobody uses the database. Undefined where DuckDB cannot copy what is there. */
+  /** Takes a snapshot. The database must be idle. Returns undefined if DuckDB cannot copy its contents. */
   async take(
     index: number,
     sessions: ReadonlyMap<string, MachineSession>,
@@ -106,7 +106,7 @@ export class SnapshotTaker {
     else if (!isReadOnly) await this.run(`CHECKPOINT ${quoteIdentifier(name)}`)
   }
 
-  /** Copies a database in memory to its file, or back. */
+  /** Copies an in-memory database to its snapshot file, or back if `isSaved` is set. */
   private async copy(
     name: string,
     { place, isSaved }: { readonly place: string; readonly isSaved: boolean },
@@ -127,7 +127,7 @@ export class SnapshotTaker {
   }
 }
 
-/** As a session sees them that has set nothing. */
+/** Reads the global settings, through a session that has not changed any. */
 async function settingsOf(admin: EngineSession): Promise<ReadonlyMap<string, string>> {
   const { rows } = await admin.execute(
     `SELECT name, value FROM duckdb_settings() WHERE value IS NOT NULL

@@ -1,7 +1,7 @@
 import type { ClusterFault } from '../faults/cluster-fault.js'
 import type { Entry, Execute } from './entry.js'
 
-/** The entries for a node that starts. They are as they were unless a mutant is on that is about this. */
+/** The log entries for a starting node. They are unchanged unless a matching `starts` fault is enabled. */
 export function entriesAtStart(
   fault: ClusterFault | undefined,
   where: Extract<ClusterFault, { kind: 'starts' }>['where'],
@@ -16,12 +16,15 @@ export function entriesAtStart(
 }
 
 /**
- * A DELETE or the INSERT of a key does no harm the second time, and neither does an UPDATE of a row that is deleted later. Among so
- * many UPDATEs, some do.
+ * How many UPDATEs to repeat. Repeating a DELETE, a keyed INSERT, or an UPDATE of a row that is
+ * later deleted is harmless, so it takes this many for some to be visible.
  */
 const REPEATED_COUNT = 50
 
-/** With one mutant, the last UPDATEs of the clients of a node that is down. */
+/**
+ * With the last-writes-repeated mutant, returns the last UPDATEs from the clients of a node that
+ * went down.
+ */
 export function repeatedAtEnd(
   fault: ClusterFault | undefined,
   node: string,

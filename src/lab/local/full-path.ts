@@ -3,7 +3,7 @@ import { quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { stringValue } from '../../sql/string-value.js'
 
-/** The full path of the file that a statement attaches, and where the statement names it; undefined for all others. */
+/** For an ATTACH of a file, returns its absolute path and the token that names it. */
 export function attachedFile(sql: string) {
   if (!/^\s*attach\b/i.test(sql)) return undefined
   const token = significantTokens(sql).find(({ kind }) => kind === 'string')
@@ -11,7 +11,10 @@ export function attachedFile(sql: string) {
   return !name || /^\w+:|^:/.test(name) ? undefined : { token, path: resolve(name) }
 }
 
-/** Gives the file of an ATTACH its full path. DuckDB before 1.5 does not see that a relative one is in an allowed folder. */
+/**
+ * Makes the path in an ATTACH absolute. DuckDB before 1.5 does not recognize that a relative path
+ * is in an allowed folder.
+ */
 export function withFullPath(sql: string): string {
   const file = attachedFile(sql)
   if (!file) return sql

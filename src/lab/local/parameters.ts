@@ -9,7 +9,7 @@ import {
 } from '../../targets/duckdb/parameters.js'
 import type { EngineParameter } from '../engine.js'
 
-/** DuckDB casts all texts in one statement, so the errors are DuckDB's own, too. */
+/** Binds text parameters. DuckDB casts them all in one statement, so conversion errors are DuckDB's own. */
 export async function bindParameters(
   connection: DuckDBConnection,
   prepared: DuckDBPreparedStatement,
@@ -35,7 +35,10 @@ export async function bindParameters(
   }
 }
 
-/** Node-api cannot make every value of these types. They are bound as text, and the statement casts them by itself. */
+/**
+ * node-api cannot construct every value of these types. They are bound as text, and the statement
+ * casts them.
+ */
 const NOT_MADE = /\b(?:UNION|GEOMETRY|VARIANT)\b/
 
 interface Cast extends TypedText {
@@ -43,7 +46,7 @@ interface Cast extends TypedText {
   readonly text: string
 }
 
-/** Binds a plain whole number directly, because it needs no cast. False for anything else. */
+/** Binds a plain integer directly, because it needs no cast. Returns false for anything else. */
 function bindWhole(prepared: DuckDBPreparedStatement, { index, type, text }: Cast): boolean {
   if (type === 'INTEGER' && /^-?\d{1,9}$/.test(text)) {
     prepared.bindInteger(index, Number(text))
@@ -56,7 +59,10 @@ function bindWhole(prepared: DuckDBPreparedStatement, { index, type, text }: Cas
   return false
 }
 
-/** Types numbers whose type nobody knows (`a + $1`), as DuckDB does for a bare '1'. Undefined where there are none. */
+/**
+ * Infers numeric types for untyped parameters (`a + $1`), as DuckDB does for a bare '1'. Undefined
+ * if there are none.
+ */
 export function asNumbers(
   prepared: DuckDBPreparedStatement,
   parameters: readonly EngineParameter[],

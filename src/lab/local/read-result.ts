@@ -4,7 +4,7 @@ import { columnsOf } from '../../targets/duckdb/describe.js'
 import { rowsOf } from '../../targets/duckdb/read-result.js'
 import type { EngineResult } from '../engine.js'
 
-/** The whole answer of a finished statement, copied out of DuckDB's memory. */
+/** Copies a finished statement's whole result out of DuckDB's memory. */
 export function readResult(sql: string, result: DuckDBMaterializedResult): EngineResult {
   const type = result.statementType
   if (result.returnType === ResultReturnType.QUERY_RESULT) {
@@ -27,7 +27,7 @@ const CHANGES: ReadonlyMap<StatementType, string> = new Map([
   [StatementType.MERGE_INTO, 'MERGE'],
 ])
 
-/** PostgreSQL's command tag without the count. CREATE TABLE AS is a SELECT there. */
+/** PostgreSQL's command tag without the count. PostgreSQL tags CREATE TABLE AS as SELECT. */
 function commandVerb(sql: string, type: StatementType, createdRows: boolean): string {
   const kind = statementKind(sql)
   if (kind === 'TRUNCATE') return 'TRUNCATE TABLE'
@@ -35,7 +35,7 @@ function commandVerb(sql: string, type: StatementType, createdRows: boolean): st
   return createdRows ? 'SELECT' : (CHANGES.get(type) ?? kind)
 }
 
-/** CREATE TABLE AS answers with the number of its rows, other CREATE statements with no row at all. */
+/** CREATE TABLE AS returns its row count. Other CREATE statements return no rows. */
 function createdRows(result: DuckDBMaterializedResult): number | undefined {
   const count = result.rowCount > 0 ? result.getChunk(0).getColumnValues(0)[0] : undefined
   return typeof count === 'bigint' ? Number(count) : undefined

@@ -28,7 +28,7 @@ export class LocalSession implements EngineSession {
   private running: Promise<unknown> | undefined
   private closed = false
 
-  /** `onClose` is called once, before the connection is gone. */
+  /** `onClose` is called once, before the connection closes. */
   constructor(
     private readonly connection: DuckDBConnection,
     private readonly onClose: () => void,
@@ -56,7 +56,10 @@ export class LocalSession implements EngineSession {
     return this.transaction.status
   }
 
-  /** Interrupts until the call ends, because DuckDB forgets an interrupt that comes before its query has begun. */
+  /**
+   * Interrupts repeatedly until the call ends, because DuckDB ignores an interrupt that arrives
+   * before its query starts.
+   */
   cancel(): void {
     const { running } = this
     if (!running) return
@@ -83,7 +86,7 @@ export class LocalSession implements EngineSession {
     if (parameters.length === 0) return this.connection.run(withFullPath(sql))
     const prepared = await prepareStatement(this.connection, sql)
     if (!prepared) throw new Error(NOT_PREPARED)
-    // Before binding, after which DuckDB reports the type of the value and not the one that it found.
+    // Do this before binding. Afterwards, DuckDB reports the value's type instead of the inferred one.
     const numbers = asNumbers(prepared, parameters)
     try {
       return await this.runBound(prepared, parameters)
@@ -103,7 +106,10 @@ export class LocalSession implements EngineSession {
     return prepared.run()
   }
 
-  /** COMMIT of an aborted transaction succeeds in DuckDB and rolls back. The tag is ROLLBACK then, as in PostgreSQL. */
+  /**
+   * In DuckDB, COMMIT of an aborted transaction succeeds and rolls back. It gets the tag ROLLBACK,
+   * as in PostgreSQL.
+   */
   private afterSuccess(sql: string, result: EngineResult): EngineResult {
     const wasFailed = this.transaction.status === 'E'
     this.transaction.succeeded(sql)
@@ -131,12 +137,15 @@ export class LocalSession implements EngineSession {
   }
 }
 
-/** A binder error leaves the transaction alive, so that another try is harmless. */
+/** A binder error leaves the transaction intact, so a retry is harmless. */
 function isBinderError(error: unknown): boolean {
   return classOfDuckDBError(duckdbMessage(error)) === 'binder'
 }
 
-/** Node-api tells only how many statements there are, so our own lexer splits them, and DuckDB's count checks it. */
+/**
+ * Splits with our lexer and checks the result against DuckDB's count, because node-api only reports
+ * the number of statements.
+ */
 async function splitChecked(connection: DuckDBConnection, sql: string): Promise<readonly string[]> {
   const texts = splitStatements(sql).map(({ text }) => text)
   if (texts.length === 0) return []

@@ -41,12 +41,12 @@ function parameter(
       ? binaryParameter(bytes, oid === 0 ? parameterOid(found ?? 'UNKNOWN') : oid)
       : decodeUtf8(bytes)
   const type = known ?? (oid === OID.numeric ? numericType(text) : undefined)
-  // A list of JSON is read as a list of texts first, see castTexts.
+  // A JSON list is first parsed as a list of strings (see castTexts).
   const written = type?.replace(/^JSON\b/, 'VARCHAR')
   return { type, text: written === undefined ? text : fieldReader(written)(text) }
 }
 
-/** A mistake of the client after which its messages can still be read. */
+/** A non-fatal protocol error, after which the client's messages are still readable. */
 export function violation(message: string): ProtocolError {
   return new ProtocolError(message, '08P01', false)
 }

@@ -11,7 +11,7 @@ export interface BehindProxyOptions {
   readonly accept: (socket: Socket) => void
 }
 
-/** The clients of a node, which reach it through a proxy in this process while a mutant is on that needs one. */
+/** Routes a node's clients through an in-process proxy while any proxy mutant is enabled. */
 export class ClientsBehindProxy {
   private readonly faulty = new Map<MutantStack, FaultyConnections>()
   private healthy: Loopback | undefined

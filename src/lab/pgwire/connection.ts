@@ -4,20 +4,20 @@ import { bytesOf, completed } from '../../wire/server/messages.js'
 import type { EngineSession } from '../engine.js'
 
 const MESSAGE_BYTES_MAX = 256 << 20
-/** While more than this waits to be executed, nothing is read from the connection. */
+/** Reading pauses while more than this many bytes wait to be processed. */
 const UNREAD_BYTES_MAX = 1 << 20
 /** Rows are passed to the socket in pieces of about this size. */
 const WRITE_BYTES = 64 << 10
-/** Commands whose tag has a count. That of INSERT also has an OID, which is always 0. */
+/** Commands whose tag has a count. INSERT is separate, because its tag also has an OID, which is always 0. */
 const COUNTING = new Set(['SELECT', 'UPDATE', 'DELETE', 'MERGE', 'COPY', 'FETCH', 'MOVE'])
 
-/** A client that is let in, with its session. */
+/** An authenticated client and its session. */
 export interface ServedClient {
   readonly connection: Connection
   readonly session: EngineSession
 }
 
-/** The socket of one client, which pauses while the other side is slow. Its owner calls `end` or `destroy`. */
+/** One client's socket, with backpressure in both directions. The owner must call `end` or `destroy`. */
 export class Connection {
   private unsent: Buffer[] = []
   private unsentBytes = 0
@@ -26,7 +26,7 @@ export class Connection {
   private drained: (() => void) | undefined
   private gone = false
 
-  /** `onGone` is called once, when the client has closed the connection or it has broken. */
+  /** `onGone` is called once, when the connection closes or breaks. */
   constructor(
     private readonly socket: Socket,
     private readonly onGone: () => void,
@@ -35,22 +35,22 @@ export class Connection {
     this.listen()
   }
 
-  /** Whether everything that the client has sent is answered. */
+  /** Whether the connection is idle, with all client messages processed. */
   get isWaiting(): boolean {
     return this.wake !== undefined
   }
 
-  /** The next packet of the start-up; undefined when the client is gone. */
+  /** The next startup packet, or undefined if the client has disconnected. */
   startupFrame(): Promise<WireMessage | undefined> {
     return this.next(() => this.frames.nextStartup())
   }
 
-  /** The next message of at most `bytesMax`; undefined when the client is gone. */
+  /** The next message, limited to `bytesMax`, or undefined if the client has disconnected. */
   messageFrame(bytesMax = MESSAGE_BYTES_MAX): Promise<WireMessage | undefined> {
     return this.next(() => this.frames.nextMessage(bytesMax))
   }
 
-  /** Keeps a message until the next flush, so that many small ones are sent at once. */
+  /** Buffers a message until the next flush, so that small messages are sent together. */
   send(message: WireMessage): void {
     const bytes = bytesOf(message)
     this.unsent.push(bytes)
@@ -62,7 +62,7 @@ export class Connection {
     else this.send(completed(COUNTING.has(verb) ? `${verb} ${count}` : verb))
   }
 
-  /** Sends what was kept, and waits while the client does not read it. */
+  /** Sends the buffered messages, and waits if the client is not reading. */
   async flush(): Promise<void> {
     if (this.unsentBytes === 0 || this.gone) return
     const taken = this.socket.write(this.takeUnsent())
@@ -74,7 +74,7 @@ export class Connection {
     this.drained = undefined
   }
 
-  /** Flushes only when there is enough to be worth it. */
+  /** Flushes only if at least WRITE_BYTES are buffered. */
   async flushIfLarge(): Promise<void> {
     if (this.unsentBytes >= WRITE_BYTES) await this.flush()
   }
@@ -106,7 +106,7 @@ export class Connection {
       if (this.wake) this.awake()
       else if (this.frames.pending > UNREAD_BYTES_MAX) socket.pause()
     })
-    // The reason of a broken connection is not needed, because its statements end in any case.
+    // The error does not matter, because the connection's statements end either way.
     socket.on('error', () => this.leave())
     socket.on('end', () => this.leave())
     socket.on('close', () => this.leave())

@@ -13,7 +13,10 @@ import { EngineError } from '../engine.js'
 import type { Connection, ServedClient } from './connection.js'
 import { refuseIfAborted } from './dialect.js'
 
-/** Undefined for any other statement. Throws ProtocolError for options that are wrong or not supported. */
+/**
+ * Parses a COPY FROM STDIN, or returns undefined for other statements. Throws ProtocolError for
+ * invalid or unsupported options.
+ */
 export function parseCopyIn(sql: string): CopyFromStdin | undefined {
   try {
     return parseCopyFromStdin(sql)
@@ -23,12 +26,12 @@ export function parseCopyIn(sql: string): CopyFromStdin | undefined {
   }
 }
 
-/** Asks the client for rows, inserts all of them or none, and completes the command. */
+/** Requests rows from the client, inserts them atomically, and completes the command. */
 export async function copyIn(
   copy: CopyFromStdin,
   { connection, session }: ServedClient,
 ): Promise<void> {
-  refuseIfAborted(session) // Without any row, DuckDB gets no statement that it could refuse.
+  refuseIfAborted(session) // With no rows, DuckDB would get no statement to reject.
   const columns = await storedColumns(
     copy,
     async (sql) => (await session.describe(sql, [])).columns ?? [],
@@ -46,7 +49,7 @@ export async function copyIn(
   connection.complete('COPY', rows.length)
 }
 
-/** The contents of the messages with data, until the client says that there are no more. */
+/** Collects the payloads of CopyData messages until CopyDone. */
 async function copyMessages(connection: Connection): Promise<readonly Buffer[]> {
   const pieces: Buffer[] = []
   for (;;) {

@@ -14,7 +14,10 @@ export interface CopyOut {
   readonly isBinary: boolean
 }
 
-/** Undefined for any other statement. Throws ProtocolError for other formats than text and binary. */
+/**
+ * Parses a COPY TO STDOUT, or returns undefined for other statements. Throws ProtocolError unless
+ * the format is text or binary.
+ */
 export function parseCopyOut(sql: string): CopyOut | undefined {
   if (!/\bto\s+stdout\b/i.test(sql)) return undefined
   const tokens = significantTokens(sql)
@@ -37,7 +40,7 @@ export function parseCopyOut(sql: string): CopyOut | undefined {
   return { query: `SELECT ${list} FROM ${table}`, isBinary }
 }
 
-/** Executes a COPY between the client and the database. False for any other statement. */
+/** Executes a COPY FROM STDIN or TO STDOUT. Returns false for other statements. */
 export async function executeCopy(sql: string, client: ServedClient): Promise<boolean> {
   const copy = parseCopyIn(sql)
   const copied = copy ? undefined : parseCopyOut(sql)
@@ -46,7 +49,7 @@ export async function executeCopy(sql: string, client: ServedClient): Promise<bo
   return copy !== undefined || copied !== undefined
 }
 
-/** Executes the query and sends each row as a message. An error of the query comes before the first message. */
+/** Executes the query and sends each row as a message. A query error is thrown before the first message. */
 async function copyOut(
   { query, isBinary }: CopyOut,
   { connection, session }: ServedClient,
@@ -63,11 +66,12 @@ async function copyOut(
   const wire = wireColumns(columns, [format])
   const send = (body: Buffer) => connection.send({ type: 'd', body })
   connection.send(copyResponse('H', wire.length, format))
-  // As in PostgreSQL, one message has the header and the first row. DuckDB's postgres extension relies on it.
+  // As in PostgreSQL, the header and the first row share one message. DuckDB's postgres extension
+  // relies on this.
   let before = isBinary ? BINARY_HEADER : NOTHING
   for (const row of rows) {
     const cells = cellsOfRow(wire, row)
-    // A row in binary has the form of a DataRow.
+    // A binary row is laid out like a DataRow.
     send(isBinary ? Buffer.concat([before, dataRow(cells).body]) : textLine(cells))
     before = NOTHING
     await connection.flushIfLarge()

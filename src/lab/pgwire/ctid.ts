@@ -1,10 +1,14 @@
 import { significantTokens } from '../../sql/lexer.js'
 
-/** Clients name a row by `ctid`, a page and a place in it: `(0,1)`, or four and two bytes. DuckDB's rowid is split. */
+/**
+ * Emulates `ctid` by splitting DuckDB's rowid into a page and an offset: `(0,1)` in text, or four
+ * plus two bytes in binary.
+ */
 export function withRowNumbers(sql: string, format: 'text' | 'binary'): string {
   if (!/\bctid\b/i.test(sql)) return sql
   const tokens = significantTokens(sql)
-  // DuckDB's postgres extension casts texts such as `'(0,1)'`, quotes and all, which PostgreSQL accepts.
+  // DuckDB's postgres extension casts strings such as `'(0,1)'` including their quotes, which
+  // PostgreSQL accepts.
   const quote = /::\s*tid\b/i.test(sql) ? "''''" : "''"
   let text = ''
   let done = 0

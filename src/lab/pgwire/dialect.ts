@@ -12,9 +12,12 @@ import { withRowNumbers } from './ctid.js'
 import { withTypeOids } from './pg-attribute.js'
 import { type Shim, shimFor } from './shims.js'
 
-/** A session for clients that expect PostgreSQL. Statements that only PostgreSQL knows are answered or rewritten. */
+/** A session for clients that expect PostgreSQL. It emulates or rewrites PostgreSQL-only statements. */
 export class DialectSession extends PassingSession {
-  /** `open` gives a new session for DISCARD ALL; `deallocate` removes one statement or all, false if there is none. */
+  /**
+   * `open` creates a new session for DISCARD ALL. `deallocate` removes one prepared statement or
+   * all, and returns false if the name is unknown.
+   */
   constructor(
     inner: EngineSession,
     private readonly open: () => Promise<EngineSession>,
@@ -23,7 +26,7 @@ export class DialectSession extends PassingSession {
     super(inner)
   }
 
-  /** DuckDB's parser cannot check a text that contains a statement which only PostgreSQL knows. */
+  /** Bypasses DuckDB's parser if the SQL contains a PostgreSQL-only statement. */
   override async split(sql: string): Promise<readonly string[]> {
     const texts = splitStatements(sql).map(({ text }) => text)
     if (texts.some((text) => shimFor(text))) return texts
@@ -95,14 +98,17 @@ export class DialectSession extends PassingSession {
   }
 }
 
-/** What PostgreSQL's clients say of types, rows and bytes, in DuckDB's way. */
+/** Translates PostgreSQL clients' type lookups, ctids and bytea literals for DuckDB. */
 function forDuckDB(sql: string): string {
   const greeting = GREETINGS.find(([asked]) => asked.test(sql))
   if (greeting) return sql.replace(...greeting)
   return withRowNumbers(withInlinedBytes(withTypeOids(sql)), 'text')
 }
 
-/** What clients ask at every connect. DuckDB has these functions in another schema or not at all. */
+/**
+ * Queries that clients send on every connect. DuckDB lacks these functions or has them in a
+ * different schema.
+ */
 const GREETINGS: readonly (readonly [asked: RegExp, instead: string])[] = [
   [/^\s*select\s+pg_catalog\.version\(\)\s*$/i, 'SELECT version() AS version'],
   [/^\s*select\s+pg_advisory_unlock_all\(\)\s*$/i, "SELECT '' AS pg_advisory_unlock_all"],
@@ -110,7 +116,7 @@ const GREETINGS: readonly (readonly [asked: RegExp, instead: string])[] = [
 
 const NOTHING: EngineResult = { columns: undefined, rows: [], verb: '', affected: undefined }
 
-/** Throws as DuckDB does in a transaction that has failed, for statements that it is not asked for. */
+/** Throws DuckDB's error for an aborted transaction, for statements that never reach DuckDB. */
 export function refuseIfAborted(session: EngineSession): void {
   if (session.status() !== 'E') return
   const message = 'TransactionContext Error: Current transaction is aborted (please ROLLBACK)'
@@ -120,7 +126,10 @@ export function refuseIfAborted(session: EngineSession): void {
 const INLINED = /^\s*insert\s+into\s+[^\s(]*ducklake_inlined_data_/i
 const HEX = /^'\\x((?:[0-9a-f]{2})*)'$/i
 
-/** DuckLake writes `'\xc3a9'` for two bytes, as PostgreSQL reads it. To DuckDB it is one byte and the letters `a9`. */
+/**
+ * Rewrites bytea literals. DuckLake writes `'\xc3a9'` for two bytes, as in PostgreSQL, but DuckDB
+ * reads one byte and the letters `a9`.
+ */
 export function withInlinedBytes(sql: string): string {
   if (!INLINED.test(sql)) return sql
   const texts = tokenize(sql).map(({ kind, text }) => {

@@ -62,7 +62,10 @@ export class ExtendedQuery {
     }
   }
 
-  /** Portals end with their transaction, and other sessions may have changed the tables meanwhile. */
+  /**
+   * Closes portals if the transaction has ended, and marks descriptions as stale, because other
+   * sessions may change the tables.
+   */
   endOfBatch(): void {
     if (this.options.session.status() === 'I') this.portals.clear()
     for (const statement of this.statements.values()) statement.fresh = false
@@ -74,7 +77,10 @@ export class ExtendedQuery {
     this.portals.delete('')
   }
 
-  /** Removes one statement and its portals, or all without a name. False if no statement has the name. */
+  /**
+   * Removes a statement and its portals, or all statements if `name` is undefined. Returns false if
+   * the name is unknown.
+   */
   deallocate(name: string | undefined): boolean {
     if (name === undefined) {
       this.statements.clear()
@@ -165,7 +171,7 @@ export class ExtendedQuery {
     portal.describedOids = this.sendColumns(statement, portal.formats)
   }
 
-  /** Gives their OIDs. */
+  /** Sends RowDescription or NoData, and returns the column OIDs. */
   private sendColumns(
     { columns }: PreparedStatement,
     formats: readonly number[],
@@ -231,7 +237,7 @@ export class ExtendedQuery {
   }
 }
 
-/** PostgreSQL counts the rows of the last page, even where a change of rows returned them. */
+/** When paging, PostgreSQL's tag counts only the rows of the last page, even for a write with RETURNING. */
 function countOf({ rows, affected }: EngineResult, sent: number): number {
   return sent === rows.length ? (affected ?? sent) : sent
 }

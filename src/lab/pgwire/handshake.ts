@@ -7,11 +7,14 @@ import type { Login } from '../engine.js'
 import type { Connection } from './connection.js'
 import { PARAMETER_STATUS } from './settings.js'
 
-/** Asks a client for its password. False when it has left in the meantime; throws ProtocolError for a wrong one. */
+/**
+ * Asks a client for its password. Returns false if the client disconnects. Throws ProtocolError for
+ * a wrong password.
+ */
 export type Authenticate = (connection: Connection, user: string) => Promise<boolean>
 
 export interface HandshakeOptions {
-  /** Undefined where everybody is let in. */
+  /** If undefined, every client is accepted. */
   readonly authenticate: Authenticate | undefined
   /** Interrupts the running statement of the connection with this key. A wrong key has no effect. */
   readonly cancel: (key: BackendKey) => void
@@ -27,10 +30,13 @@ const SSL_REQUEST = 80_877_103
 const GSSENC_REQUEST = 80_877_104
 const CANCEL_REQUEST = 80_877_102
 const PROTOCOL_MAJOR = 3
-/** In place of a request for a password. */
+/** The code of AuthenticationOk. */
 const ACCEPTED = 0
 
-/** Everything up to the authentication. Undefined when no statements will follow, as after a cancel request. */
+/**
+ * Handles startup and authentication. Returns undefined if no statements will follow, as after a
+ * cancel request.
+ */
 export async function handshake(
   connection: Connection,
   options: HandshakeOptions,
@@ -75,7 +81,10 @@ async function startup(
   return { user, database: parameters.get('database') || user }
 }
 
-/** With the whole version, as PostgreSQL sends it and clients expect it; the specification has only the minor one. */
+/**
+ * Builds a NegotiateProtocolVersion. It has the full version, as PostgreSQL sends and clients
+ * expect, although the specification says only the minor version.
+ */
 function negotiation(unknownOptions: readonly string[]): WireMessage {
   return frame('v', (writer) => {
     writer.int32(PROTOCOL_MAJOR << 16).int32(unknownOptions.length)

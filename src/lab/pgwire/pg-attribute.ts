@@ -1,7 +1,10 @@
 import { significantTokens, type Token } from '../../sql/lexer.js'
 import { OID, sharedKind } from '../../types/sql-types.js'
 
-/** The scalar types that DuckDB's pg_type has with PostgreSQL's OID. A text has the OID of varchar there, and not of text. */
+/**
+ * The scalar types that DuckDB's pg_type lists with PostgreSQL's OID. It lists strings as varchar,
+ * not text.
+ */
 const TYPES = [
   ...['BOOLEAN', 'SMALLINT', 'INTEGER', 'BIGINT', 'DECIMAL', 'FLOAT', 'DOUBLE', 'BLOB', 'UUID'],
   ...['DATE', 'TIME', 'TIME WITH TIME ZONE', 'TIMESTAMP', 'TIMESTAMP WITH TIME ZONE', 'INTERVAL'],
@@ -20,7 +23,7 @@ const TYPE_OID = `CASE split_part(data_type, '(', 1) ${TYPES.map(
 const TYPE_MODIFIER = `CASE WHEN data_type LIKE 'DECIMAL(%'
   THEN numeric_precision * 65536 + numeric_scale + 4 ELSE -1 END`
 
-/** DuckDB's own pg_attribute has its internal numbers of types, which no row of its pg_type has. */
+/** Replaces DuckDB's pg_attribute, which has internal type ids that match no row in its pg_type. */
 const PG_ATTRIBUTE = `(SELECT table_oid AS attrelid, column_name AS attname, ${TYPE_OID} AS atttypid,
   0 AS attstattarget, NULL AS attlen, column_index AS attnum, 0 AS attndims, -1 AS attcacheoff,
   ${TYPE_MODIFIER} AS atttypmod, false AS attbyval, NULL AS attstorage, NULL AS attalign,
@@ -30,7 +33,7 @@ const PG_ATTRIBUTE = `(SELECT table_oid AS attrelid, column_name AS attname, ${T
   NULL AS attmissingval FROM duckdb_columns() WHERE database_name = current_database())`
 
 const BEFORE_TABLE = new Set(['FROM', 'JOIN', ','])
-/** Words that may stand behind a table without an alias. */
+/** Keywords that can follow a table name, and so are not an alias. */
 const NO_ALIAS = new Set(
   'ON USING JOIN LEFT RIGHT FULL INNER CROSS NATURAL WHERE GROUP HAVING ORDER LIMIT OFFSET UNION EXCEPT INTERSECT'.split(
     ' ',

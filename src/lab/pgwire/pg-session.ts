@@ -16,7 +16,7 @@ const CANCEL_AGAIN_MS = 10
 /** When one of these messages fails, everything is skipped until a Sync. */
 const EXTENDED = new Set<FrontendMessage['kind']>(['parse', 'bind', 'describe', 'execute', 'close'])
 
-/** Answers an authenticated client until it leaves. Messages are answered one at a time and in order. */
+/** Serves an authenticated client until it disconnects. Messages are handled one at a time, in order. */
 export class PgSession implements ServedClient {
   private readonly extended: ExtendedQuery
   readonly session: EngineSession
@@ -33,7 +33,10 @@ export class PgSession implements ServedClient {
     this.extended = new ExtendedQuery(this)
   }
 
-  /** Interrupts until the answer is complete: DuckDB loses an interrupt that comes before its query has begun. */
+  /**
+   * Interrupts repeatedly until the response is complete, because DuckDB ignores an interrupt that
+   * arrives before its query starts.
+   */
   cancel(): void {
     if (this.connection.isWaiting || this.isClosed) return
     this.session.cancel()
@@ -91,10 +94,10 @@ export class PgSession implements ServedClient {
     this.skipping = EXTENDED.has(kind)
   }
 
-  /** As in DuckDB, each statement commits by itself, and the first error ends the text. */
+  /** As in DuckDB, each statement autocommits, and the first error skips the rest. */
   private async simpleQuery(sql: string): Promise<void> {
     this.extended.forgetUnnamed()
-    // DuckDB's parser does not take every COPY that PostgreSQL's clients send: `(FORMAT BINARY)` is an error there.
+    // DuckDB's parser rejects some COPY forms that PostgreSQL clients send, such as `(FORMAT BINARY)`.
     const texts = asksForCopyData(sql)
       ? splitStatements(sql).map(({ text }) => text)
       : await this.session.split(sql)

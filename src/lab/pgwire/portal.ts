@@ -5,11 +5,11 @@ import type { EngineParameter, EngineResult } from '../engine.js'
 import { wireType } from './formats/wire-type.js'
 
 export interface PreparedStatement {
-  /** Undefined for an empty text. */
+  /** Undefined for an empty query. */
   readonly sql: string | undefined
-  /** As the client declared them; 0 where it declared none. */
+  /** The types that the client declared, or 0 for an undeclared one. */
   readonly parameterOids: readonly number[]
-  /** DuckDB's types; UNKNOWN where DuckDB does not know. */
+  /** DuckDB's types, or UNKNOWN for one that it could not infer. */
   readonly parameterTypes: readonly string[]
   columns: readonly ResultColumn[] | undefined
   /** False when another statement may have changed its columns since they were determined. */
@@ -18,7 +18,7 @@ export interface PreparedStatement {
   describedOids: readonly number[] | undefined
 }
 
-/** A statement with its parameters, and after execution the rest of its result. */
+/** A statement with bound parameters and, once executed, its remaining rows. */
 export interface Portal {
   readonly statement: PreparedStatement
   readonly parameters: readonly EngineParameter[]
@@ -29,12 +29,12 @@ export interface Portal {
     | undefined
 }
 
-/** A column as it is sent, with what makes a cell of a value. */
+/** A column description with the encoder for its values. */
 export interface WireColumn extends DescribedColumn {
   readonly encode: (value: unknown) => Buffer
 }
 
-/** The columns as they are sent. A single format is for all columns; without any, they are text. */
+/** Builds the wire columns. A single format applies to all columns, and no format means text. */
 export function wireColumns(
   columns: readonly ResultColumn[],
   formats: readonly number[],
@@ -47,7 +47,7 @@ export function wireColumns(
   })
 }
 
-/** Throws for a value that its format cannot hold. */
+/** Throws if a value cannot be represented in its column's format. */
 export function cellsOfRow(columns: readonly WireColumn[], row: readonly unknown[]): Row {
   return columns.map(({ encode }, at) => {
     const value = row[at]
@@ -61,7 +61,10 @@ export function formatOf(formats: readonly number[], index: number): 0 | 1 {
   throw new ProtocolError(`unsupported format code: ${format}`, '22023', false)
 }
 
-/** Throws where the types are not those that a Describe has sent, by which the client reads the rows. */
+/**
+ * Throws if the column types differ from those sent for Describe, which the client uses to decode
+ * the rows.
+ */
 export function checkDescribed(
   oids: readonly number[] | undefined,
   columns: readonly WireColumn[],

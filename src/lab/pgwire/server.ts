@@ -26,7 +26,7 @@ export interface PgServerOptions {
   readonly port: number
   readonly engine: Engine
   readonly authenticate?: Authenticate
-  /** This set may change. A connection keeps the mutant that it began with. */
+  /** This set may change. A connection keeps the mutants that were enabled when it opened. */
   readonly mutations: Mutations
   /** Whether this node is a follower. Default: never. */
   readonly follows?: () => boolean

@@ -11,7 +11,7 @@ export const PARAMETER_STATUS: readonly (readonly [name: string, value: string])
   ['is_superuser', 'on'],
 ]
 
-/** Settings that DuckDB does not have, with the answer to SHOW. Setting them is accepted and has no effect. */
+/** Settings that DuckDB lacks, with their values for SHOW. SET accepts them but has no effect. */
 export const POSTGRES_SETTINGS: ReadonlyMap<string, string> = new Map([
   ...PARAMETER_STATUS.filter(([name]) => name !== 'TimeZone').map(
     ([name, value]) => [name.toLowerCase(), value] as const,

@@ -3,23 +3,23 @@ import { significantTokens } from '../../sql/lexer.js'
 import type { EngineResult } from '../engine.js'
 import { POSTGRES_SETTINGS } from './settings.js'
 
-/** What to do instead of executing a statement that only PostgreSQL knows. */
+/** How to emulate a PostgreSQL-only statement. */
 export type Shim =
   | { readonly kind: 'answer'; readonly result: EngineResult }
-  /** Executed one after the other; the last one's result is the answer. */
+  /** Statements to execute in order. The last one provides the result. */
   | { readonly kind: 'rewrite'; readonly statements: readonly string[] }
   /** DISCARD ALL */
   | { readonly kind: 'renew' }
   | {
       readonly kind: 'deallocate'
-      /** Undefined for all statements. */
+      /** Undefined for DEALLOCATE ALL. */
       readonly name: string | undefined
       readonly verb: string
       /** Executed when the protocol has no prepared statement with this name. */
       readonly otherwise: string | undefined
     }
 
-/** Undefined for the statements that are passed on to DuckDB, which are nearly all. */
+/** Returns undefined for statements that go to DuckDB unchanged, which is nearly all of them. */
 export function shimFor(sql: string): Shim | undefined {
   const first = /^[\s(]*([A-Za-z]+)/.exec(sql)?.[1]?.toUpperCase()
   const shim = first === undefined ? undefined : SHIMS[first]
@@ -29,7 +29,7 @@ export function shimFor(sql: string): Shim | undefined {
   )
 }
 
-/** Gets the words of a statement and its text. */
+/** Shim builders by first keyword. Each receives the statement's tokens and its SQL. */
 const SHIMS: Readonly<Record<string, (words: readonly string[], sql: string) => Shim | undefined>> =
   {
     SET: setStatement,
@@ -66,7 +66,7 @@ function settingName(word: string): string {
   return word.replace(/^"(.*)"$/, '$1').toLowerCase()
 }
 
-/** DuckDB's own SHOW is about tables, so only SHOW with the name of a setting is answered here. */
+/** Emulates SHOW only for known settings. DuckDB's own SHOW describes tables. */
 function showStatement([, ...words]: readonly string[]): Shim | undefined {
   const isLevel = /^transaction isolation level\b/i.test(words.join(' '))
   if (!isLevel && words.length !== 1) return undefined
@@ -89,7 +89,7 @@ function deallocateStatement([, ...words]: readonly string[], sql: string): Shim
   return { kind: 'deallocate', name: plain, verb: 'DEALLOCATE', otherwise: sql }
 }
 
-/** DuckDB knows READ ONLY and READ WRITE, but has only one isolation level, which is used for any that is asked for. */
+/** Drops the isolation level, because DuckDB has only one. READ ONLY is kept. */
 function beginStatement(words: readonly string[]): Shim | undefined {
   const has = (pattern: RegExp) => words.some((word) => pattern.test(word))
   if (!has(/^(?:isolation|deferrable)$/i)) return undefined
@@ -108,7 +108,10 @@ function forEachName(sql: string, head: RegExp): Shim | undefined {
   return { kind: 'rewrite', statements: names.split(',').map((name) => begin + name.trim() + end) }
 }
 
-/** Removes `fillfactor`, which means nothing to DuckDB, and `ON COMMIT DROP`: the table ends with its session. */
+/**
+ * Removes `fillfactor`, which DuckDB does not know, and `ON COMMIT DROP`. The table then lasts
+ * until its session ends.
+ */
 function createStatement(_: readonly string[], sql: string): Shim | undefined {
   const plain = sql
     .replace(/\)\s*with\s*\(\s*fillfactor\s*=\s*\d+\s*\)\s*$/i, ')')

@@ -67,7 +67,7 @@ const BY_TEXT: Readonly<Partial<Record<ErrorClass, readonly (readonly [RegExp, s
   ],
 }
 
-/** The SQLSTATE of an error: its own if it has one, otherwise that of its text or of its class. */
+/** The error's explicit SQLSTATE, or else one derived from its message or class. */
 export function sqlstateOf({ sqlstate, errorClass, message }: EngineError): string {
   if (sqlstate !== undefined) return sqlstate
   const finer = BY_TEXT[errorClass]?.find(([text]) => text.test(message))

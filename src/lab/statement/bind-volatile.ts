@@ -16,7 +16,7 @@ const DEFINITIONS = new Set([
 ])
 const CHANGES = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE', 'CREATE TABLE', 'SET'])
 
-/** A call or a word that gives another value each time it is evaluated. */
+/** A function call or keyword that returns a different value each time it is evaluated. */
 interface Volatile {
   readonly kind: 'now' | 'random'
   /** The index of its first token. */
@@ -24,10 +24,13 @@ interface Volatile {
   readonly tokenCount: number
 }
 
-/** Gives a literal for each expression. One statement evaluates all, so that now() is the same in each. */
+/** Returns a literal for each expression. One statement evaluates them all, so that now() is consistent. */
 export type Evaluate = (expressions: readonly string[]) => Promise<readonly string[]>
 
-/** Replaces now() and uuid() in a write by their values. Throws EngineError 0A000 where one value would be wrong. */
+/**
+ * Replaces now() and uuid() in a write with literals. Throws EngineError 0A000 if a single value
+ * would change the meaning.
+ */
 export async function bindVolatile(sql: string, evaluate: Evaluate): Promise<string> {
   if (!MAYBE.test(sql)) return sql
   const kind = statementKind(sql)

@@ -3,7 +3,10 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { writtenBySetting } from '../../targets/duckdb/confine.js'
 import { refusal } from './refuse.js'
 
-/** Only a `read` is not logged. A `setting` changes only the session, and `temporary` is held by its connection. */
+/**
+ * How the lab handles a statement. Only a `read` skips the log. A `setting` changes only the
+ * session, and `temporary` creates connection-local state.
+ */
 export type Handling =
   | { readonly kind: 'read' | 'setting' | 'temporary' | 'logged' }
   | { readonly kind: 'refuse'; readonly because: string }
@@ -13,7 +16,7 @@ const SETTINGS = new Set(['SET', 'RESET', 'USE'])
 const TEMPORARY = new Set(['TEMP', 'TEMPORARY'])
 const BY_NAME = new Set(['PREPARE', 'EXECUTE', 'DEALLOCATE'])
 
-/** Decides only by the tokens of the statement. */
+/** Classifies a statement from its tokens alone. */
 export function handlingOf(sql: string): Handling {
   const tokens = placedTokens(sql)
   const kind = statementKind(sql)

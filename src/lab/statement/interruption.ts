@@ -2,8 +2,9 @@ import { hasWord, placedTokens } from '../../sql/placed-tokens.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
 /**
- * Whether a statement in a transaction can be interrupted. What it did must end with the transaction, but sequences do
- * not go back. `without-sequences`: only while there is none, because it may use one without naming it.
+ * Whether a statement in a transaction can be interrupted. Its partial effects must roll back,
+ * which sequences do not. `without-sequences`: only if no sequence exists, because the statement
+ * may use one without naming it.
  */
 export type Interruption = 'always' | 'without-sequences' | 'never'
 
@@ -12,7 +13,7 @@ const CHANGES = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE', 'CREATE TABLE'])
 const UNSEEN = new Set(['EXECUTE', 'EXPLAIN'])
 const NEXTVAL = new Set(['NEXTVAL'])
 
-/** Quick statements, and those that no ROLLBACK undoes (DETACH, SET), are `never`. */
+/** Quick statements, and those that ROLLBACK does not undo (DETACH, SET), are `never`. */
 export function interruptionOf(sql: string): Interruption {
   const kind = statementKind(sql)
   if (hasWord(placedTokens(sql), NEXTVAL)) return 'never'

@@ -12,11 +12,11 @@ const NODE_BOUND = new Set([
   ...['CURRENT_CONNECTION_ID', 'CURRENT_QUERY_ID', 'GETENV', 'PG_BACKEND_PID'],
 ])
 
-/** Settings of the whole process that would break the node or let it use files outside of its directory. */
+/** Process-wide settings that would break the node or let it access files outside its directory. */
 const UNSAFE_SETTING =
   /^(access_mode|allow|autoinstall|autoload|custom_|debug_|disabled_filesystems|duckdb_api|enable_external|enable_object|extension_|external_threads|force_|home_directory|http|lock_|log|max_memory|memory_limit|max_temp|password|profiling_output|profile_output|s3_|secret|storage_|temp_directory|threads|user|username|wal_|worker_threads)/i
 
-/** Why a statement cannot be replicated exactly; undefined when it can. */
+/** Returns why a statement cannot be replicated exactly, or undefined if it can. */
 export function refusal(kind: string, tokens: readonly TokenWithDepth[]): string | undefined {
   if (NEVER.has(kind)) return `${kind} changes one node and not the cluster`
   switch (kind) {

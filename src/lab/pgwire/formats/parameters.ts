@@ -6,17 +6,23 @@ import { duckTypeOfOid } from '../../../values/postgres/wire-canonical.js'
 import { ProtocolError } from '../../../wire/server/protocol-error.js'
 import { wireType } from './wire-type.js'
 
-/** The DuckDB type that a client declares; undefined where there is none, and for numeric (see numericType). */
+/**
+ * The DuckDB type for a declared OID. Undefined if there is no equivalent, and for numeric (see
+ * numericType).
+ */
 export function declaredType(oid: number): string | undefined {
   return duckTypeOfOid(oid)?.name
 }
 
-/** The OID of a DuckDB type in ParameterDescription; that of text where DuckDB does not know the type. */
+/**
+ * The OID of a DuckDB type in ParameterDescription. A type that DuckDB could not infer is reported
+ * as text.
+ */
 export function parameterOid(duckdbType: string): number {
   return duckdbType === 'UNKNOWN' ? OID.text : wireType(duckdbType).oid
 }
 
-/** PostgreSQL's text of a value in binary format, whose type is `oid`. */
+/** Converts a binary value of type `oid` to PostgreSQL's text format. */
 export function binaryParameter(bytes: Buffer, oid: number): string {
   const { kind, isArray } = pgTypeOf(oid) ?? { kind: 'text', isArray: false }
   const cell = bytes.toString('latin1')

@@ -7,7 +7,10 @@ import {
   withShortOffset,
 } from '../../../values/duckdb/duckdb-scalar-text.js'
 
-/** How PostgreSQL's text differs from canonical text, as psql shows it with `DateStyle = ISO` in UTC. */
+/**
+ * Converts canonical text to PostgreSQL's text, as psql shows it with `DateStyle = ISO` in UTC.
+ * Only lists the types that differ.
+ */
 export const PG_TEXT: Readonly<Partial<Record<PgKind, (canonical: string) => string>>> = {
   bool: (cell) => cell.slice(0, 1),
   float4: (cell) => numberText(cell, 5),
@@ -25,7 +28,10 @@ function numberText(shortest: string, exponentMax: number): string {
   return floatText(shortest, exponentMax)
 }
 
-/** Such as `1 year 2 mons -3 days +04:05:06.789`: after a negative part, a positive one has a sign. */
+/**
+ * Formats like `1 year 2 mons -3 days +04:05:06.789`. A positive part gets a sign if it follows a
+ * negative one.
+ */
 function intervalText(cell: string): string {
   const [months, days, micros] = intervalParts(cell)
   const parts: string[] = []

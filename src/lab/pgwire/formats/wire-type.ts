@@ -11,7 +11,7 @@ import { PG_TEXT } from './pg-text.js'
 /** How values of one DuckDB type are sent: the type in the RowDescription, and the values in both formats. */
 export interface WireType {
   readonly oid: number
-  /** In bytes; -1 where it varies. */
+  /** The size in bytes, or -1 for a variable-length type. */
   readonly size: number
   /** PostgreSQL's type modifier, -1 for none. */
   readonly modifier: number
