@@ -1,4 +1,4 @@
-/** Names that a server or client has to keep as they are written. They need quotes. */
+/** Names that need quoting, and that servers and clients must preserve exactly. */
 export const UNUSUAL_NAMES = [
   'Capital',
   'Two Words',

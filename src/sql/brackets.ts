@@ -6,7 +6,10 @@ export function depthChange({ kind, text }: Pick<Token, 'kind' | 'text'>): -1 | 
   return '([{'.includes(text) ? 1 : -1
 }
 
-/** The index of the bracket that closes the one at `open`, or the number of tokens where none does. */
+/**
+ * Returns the index of the bracket that closes the one at `open`, or `tokens.length` if it is never
+ * closed.
+ */
 export function closingBracket(tokens: readonly Token[], open: number): number {
   let depth = 0
   for (let at = open; at < tokens.length; at += 1) {
@@ -16,7 +19,7 @@ export function closingBracket(tokens: readonly Token[], open: number): number {
   return tokens.length
 }
 
-/** The indices from `from` up to `end` whose tokens are not in inner brackets, and no brackets themselves. */
+/** Yields the indexes of the top-level tokens from `from` to `end`, skipping brackets and their contents. */
 export function* outsideBrackets(
   tokens: readonly Token[],
   from = 0,

@@ -1,7 +1,10 @@
-/** The most characters of the texts whose results are kept. Tokens take up to a hundred times the memory of their text. */
+/**
+ * The cache size, as the total length of the cached texts. Tokens take up to 100 times as much
+ * memory as their text.
+ */
 const CHARACTERS_KEPT = 500_000
 
-/** A longer text, whose result is kept until the memory is needed for something else. */
+/** A text that is too long for the cache. Its result is held weakly, until it is garbage collected. */
 interface LongText<T> {
   readonly text: string
   readonly result: WeakRef<{ readonly of: T }>

@@ -1,11 +1,17 @@
 import { significantTokens } from './lexer.js'
 
-/** Behind these words a SELECT names no more columns. */
+/** The words that end a SELECT list. */
 const END_LIST = /^(?:from|where|group|having|order|limit|union|except|intersect|;)$/i
 
-/** A `*` counts as one, whatever it stands for. */
+/**
+ * Returns the length of the longest SELECT list, VALUES row or table definition in the text. A `*`
+ * counts as one column.
+ */
 export function columnCount(sql: string): number {
-  /** For each open bracket, the columns that were counted in it; undefined where commas separate something else. */
+  /**
+   * The column counts of the enclosing bracket levels. Undefined for a level whose commas do not
+   * separate columns.
+   */
   const around: (number | undefined)[] = []
   let columns: number | undefined
   let most = 0

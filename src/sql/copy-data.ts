@@ -5,7 +5,7 @@ export function copyBytes(data: CopyData | undefined): Buffer {
   return 'hex' in data ? Buffer.from(data.hex, 'hex') : Buffer.from(data.text, 'utf8')
 }
 
-/** What a letter behind a backslash stands for in the text format of COPY. */
+/** The backslash escapes of COPY's text format. */
 export const COPY_ESCAPES: Readonly<Record<string, string>> = {
   b: '\b',
   f: '\f',

@@ -9,24 +9,27 @@ export type CopyFormat = 'text' | 'csv' | 'binary'
 /** `COPY table (columns) FROM STDIN` with its options, or with PostgreSQL's defaults for its format. */
 export interface CopyFromStdin {
   readonly table: string
-  /** The columns as they stand in the statement; empty for all columns. */
+  /** The columns as written in the statement. Empty means all columns. */
   readonly columns: readonly string[]
   readonly format: CopyFormat
   readonly delimiter: string
   readonly nullText: string
-  /** `yes`: the first line is no row. `match`: it is none, and has to name the columns. */
+  /** `yes`: the first line is a header. `match`: it is a header and must match the column names. */
   readonly header: 'no' | 'yes' | 'match'
   readonly quote: string
   readonly escape: string
   /** Columns in which a quoted `nullText` is NULL, too. */
   readonly forceNull: ColumnChoice
-  /** Columns in which no text is NULL. */
+  /** Columns in which `nullText` is never read as NULL. */
   readonly forceNotNull: ColumnChoice
 }
 
 export type ColumnChoice = ReadonlySet<string> | 'all'
 
-/** Options that cannot be followed. `sqlstate` is PostgreSQL's for the mistake; 0A000 for what is not supported here. */
+/**
+ * Invalid or unsupported COPY options. `sqlstate` is the code that PostgreSQL reports, or 0A000 for
+ * options that goldeneye does not support.
+ */
 export class CopyOptionError extends Error {
   override readonly name = 'CopyOptionError'
   constructor(
@@ -41,7 +44,10 @@ export function asksForCopyData(sql: string): boolean {
   return /\bstdin\b/i.test(sql) && splitStatements(sql).some(({ text }) => isCopyFromStdin(text))
 }
 
-/** As `parseCopyFromStdin`; undefined also for options that cannot be followed, which a server will refuse. */
+/**
+ * Like `parseCopyFromStdin`, but returns undefined instead of throwing for invalid or unsupported
+ * options.
+ */
 export function knownCopyFromStdin(sql: string): CopyFromStdin | undefined {
   try {
     return parseCopyFromStdin(sql)
@@ -71,7 +77,7 @@ export function parseCopyFromStdin(sql: string): CopyFromStdin | undefined {
   }
 }
 
-/** The index of FROM in `COPY ... FROM STDIN`; -1 for another statement. */
+/** Returns the index of FROM in `COPY ... FROM STDIN`, or -1 for any other statement. */
 function sourceAt(tokens: readonly Token[]): number {
   if (!/^copy$/i.test(tokens[0]?.text ?? '')) return -1
   return tokens.findIndex(
@@ -106,7 +112,7 @@ function nameOf(token: Token | undefined): string {
   return identifierName(token?.text ?? '').toLowerCase()
 }
 
-/** `CSV HEADER DELIMITER AS ';' FORCE NOT NULL a, b`, as before PostgreSQL 9.0. */
+/** Parses the syntax from before PostgreSQL 9.0: `CSV HEADER DELIMITER AS ';' FORCE NOT NULL a, b`. */
 function inOldSyntax(tokens: readonly Token[]): readonly Option[] {
   const words = tokens.map(({ kind, text }) => (kind === 'word' ? text.toLowerCase() : ''))
   const options: Option[] = []
@@ -140,7 +146,7 @@ const KNOWN = new Set([
   ...['format', 'freeze', 'delimiter', 'null', 'header', 'quote', 'escape', 'encoding'],
   ...['force_null', 'force_not_null', 'log_verbosity'],
 ])
-/** Options of some versions of PostgreSQL that change which rows are stored, or what of them. */
+/** Options in some PostgreSQL versions that change which rows or values are stored. */
 const NOT_SUPPORTED = new Set(['default', 'on_error', 'reject_limit'])
 const ONLY_CSV = ['quote', 'escape', 'force_null', 'force_not_null']
 
@@ -211,7 +217,7 @@ function columnsOf(value: readonly Token[] | undefined): ColumnChoice {
     : new Set(tokens.map(({ text }) => identifierName(text).toLowerCase()))
 }
 
-/** A string, or a word that stands for one. */
+/** Reads an option value, which may be a string or a bare word. */
 function textOf(value: readonly Token[] | undefined): string | undefined {
   const [token] = value ?? []
   if (!token) return undefined

@@ -31,7 +31,7 @@ const CLASS_BY_PREFIX = wordTable<ErrorClass>({
   Serialization: 'internal',
 })
 
-/** How DuckDB names an error at the beginning of its message: `Binder Error:`. */
+/** Returns the prefix of a DuckDB error message, such as `Binder Error:`. */
 export function errorName(message: string): string | undefined {
   return /^[A-Za-z ]+? Error:/.exec(message)?.[0]
 }
@@ -41,7 +41,10 @@ export function classOfDuckDBError(message: string): ErrorClass {
   return (prefix !== undefined && CLASS_BY_PREFIX[prefix]) || 'other'
 }
 
-/** The class of an error to which a server adds words: `execution failed: Binder Error: ...`. */
+/**
+ * Classifies a DuckDB error to which a server may have added a prefix, as in `execution failed:
+ * Binder Error: ...`.
+ */
 export function classOfPassedOnError(message: string): ErrorClass {
   const errorClass = classOfDuckDBError(message)
   if (errorClass !== 'other') return errorClass

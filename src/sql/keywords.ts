@@ -8,7 +8,7 @@ const RESERVED = `all analyse analyze and any array as asc asymmetric both case 
   concurrently cross freeze full generated glob ilike inner is isnull join left like map natural
   notnull outer overlaps positional right semi similar struct tablesample try_cast unpack verbose`
 
-/** Words that may be names, but are nearly always a part of a statement's syntax. */
+/** Unreserved words that are nearly always used as keywords. */
 const STRUCTURAL = `add alter attach begin between bigint bit blob boolean cascade char character
   coalesce commit conflict copy current date decimal delete detach double drop enum exists exclude
   execute explain extract first float following hugeint if ignore insert int integer interval last

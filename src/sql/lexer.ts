@@ -21,11 +21,11 @@ export interface Token {
   readonly start: number
 }
 
-/** What a token can be by its first character, and which characters a word goes on with. */
+/** Character class flags. They determine which token a character starts, and whether it continues a word. */
 const SPACE = 1
 const LETTER = 2
 const DIGIT = 4
-/** `$` is part of a word, but begins none. */
+/** `$` can continue a word but cannot start one. */
 const IN_WORD = 8
 const PUNCTUATION = 16
 const OPERATOR = 32
@@ -40,13 +40,13 @@ const CLASSES = Uint8Array.from({ length: 128 }, (_, code) => {
   return /[+\-*/<>=~!@#%^&|`]/.test(char) ? OPERATOR : 0
 })
 
-/** Beyond ASCII, a character is a space or part of a word. */
+/** A non-ASCII character is either whitespace or part of a word. */
 function classOf(code: number): number {
   if (code < 128) return CLASSES[code] ?? 0
   return /\s/.test(String.fromCharCode(code)) ? SPACE : LETTER | IN_WORD
 }
 
-/** The tokens of any text, without loss: their texts joined give the original text. */
+/** Tokenizes any text losslessly: joining the tokens gives the original text. */
 export const tokenize = cachedByText((text): readonly Token[] => {
   const tokens: Token[] = []
   let at = 0
@@ -58,7 +58,10 @@ export const tokenize = cachedByText((text): readonly Token[] => {
   return tokens
 })
 
-/** The text of an unquoted word in upper case; else empty, because a quoted name is never a keyword. */
+/**
+ * Returns an unquoted word in uppercase, or an empty string for any other token. A quoted name is
+ * never a keyword.
+ */
 export function wordOf(token: Token | undefined): string {
   return token?.kind === 'word' ? token.text.toUpperCase() : ''
 }
@@ -106,14 +109,17 @@ function token(kind: TokenKind, text: string, start: number, end: number): Token
   return { kind, text: text.slice(start, end), start }
 }
 
-/** What is not closed takes the rest of the text. */
+/** Builds a delimited token. An unterminated one extends to the end of the text. */
 function closedAt(end: number | undefined, kind: TokenKind, text: string, start: number): Token {
   return end === undefined
     ? token('unterminated', text, start, text.length)
     : token(kind, text, start, end)
 }
 
-/** Characters of one class are looped over: on a text of megabytes, most regular expressions run out of stack. */
+/**
+ * Finds the end of a run of characters of one class. This is a loop because most regular
+ * expressions overflow the stack on megabytes of text.
+ */
 function endOf(kinds: number, text: string, start: number): number {
   let end = start + 1
   while (end < text.length && classOf(text.charCodeAt(end)) & kinds) end += 1
@@ -124,14 +130,17 @@ function word(text: string, start: number): Token {
   return token('word', text, start, endOf(IN_WORD, text, start))
 }
 
-/** The token of a sticky expression; where it does not match, the first characters are an operator. */
+/**
+ * Matches a sticky pattern. If it does not match, the first `otherwise` characters become an
+ * operator token.
+ */
 function matched(kind: TokenKind, pattern: RegExp, text: string, start: number, otherwise = 0) {
   pattern.lastIndex = start
   if (pattern.test(text)) return token(kind, text, start, pattern.lastIndex)
   return token('operator', text, start, start + otherwise)
 }
 
-/** `'a'`, `E'a'`, `U&'a'`, `"a"`, ...; undefined where no quote follows the letters. */
+/** Reads a quoted token such as `'a'`, `E'a'`, `U&'a'` or `"a"`. Undefined if no quote follows the prefix. */
 function quoted(text: string, start: number): Token | undefined {
   const first = text[start] ?? ''
   const isUnicode = /[uU]/.test(first) && text[start + 1] === '&'
@@ -145,7 +154,10 @@ function quoted(text: string, start: number): Token | undefined {
   return closedAt(end, 'string', text, start)
 }
 
-/** A doubled quote stands for itself. A regular expression runs out of stack on values of many megabytes. */
+/**
+ * Finds the end of a quoted token, in which a doubled quote is an escaped quote. A regular
+ * expression would overflow the stack on multi-megabyte values.
+ */
 export function endOfQuoted(text: string, start: number, quote: string): number | undefined {
   let at = text.indexOf(quote, start + 1)
   while (at >= 0 && text[at + 1] === quote) at = text.indexOf(quote, at + 2)
@@ -162,7 +174,7 @@ function endOfEscaped(text: string, start: number): number | undefined {
   return undefined
 }
 
-/** Letters, digits and whatever is neither ASCII nor a space; the first character is no digit. */
+/** A name: letters, digits and non-ASCII characters other than whitespace. It cannot start with a digit. */
 const NAME = '[^\\s\\x00-@[-^`{-\\x7f][^\\s\\x00-/:-@[-^`{-\\x7f]*'
 const PLACEHOLDER = /\$\{[^{}\s;]*\}/y
 const DOLLAR_QUOTE = new RegExp(`\\$(?:${NAME})?\\$`, 'y')
@@ -193,7 +205,7 @@ function blockComment(text: string, start: number): Token {
   return closedAt(undefined, 'comment', text, start)
 }
 
-/** The longest operator of PostgreSQL has 63 characters. */
+/** PostgreSQL's limit on the length of an operator. */
 const OPERATOR_LENGTH_MAX = 63
 const KEEPS_SIGN = /[~!@#%^&|`]/
 
@@ -217,7 +229,10 @@ function operator(text: string, start: number): Token {
   return { kind: 'operator', text: found, start }
 }
 
-/** Reads no further than it has to, and stops at the first token that is no word. */
+/**
+ * Returns up to `count` leading words in uppercase, without tokenizing the rest. Stops at the first
+ * token that is not a word.
+ */
 export function leadingWords(sql: string, count: number): readonly string[] {
   const words: string[] = []
   for (let at = 0; at < sql.length && words.length < count; ) {

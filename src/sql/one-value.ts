@@ -5,7 +5,7 @@ export interface StatementForm {
   readonly uses?: readonly string[]
 }
 
-/** Whether a statement only selects a value, or a list of it, and computes nothing but a sign. */
+/** Whether a statement only selects one value, or a list of it, and computes nothing except a negation. */
 export function isOfOneValue({ skeleton, types, uses = [] }: StatementForm): boolean {
   const [, value] =
     /^SELECT (?:(?:\*|(?!INTEGER )\w+|list\(\w+\)) FROM \(VALUES )?(.*)$/s.exec(skeleton) ?? []

@@ -11,7 +11,10 @@ export function parametersOf<P>(statement: string, parameters: readonly P[]): re
   return parameters.slice(0, Math.max(0, ...numbers))
 }
 
-/** A text with others in the place of `$1`, `$2`, ... Where `textFor` gives none, a parameter stays. */
+/**
+ * Replaces `$1`, `$2`, ... with the results of `textFor`. A parameter stays if `textFor` returns
+ * nothing for it.
+ */
 export function replaceNumbered(
   sql: string,
   textFor: (number: number, tokens: readonly Token[], at: number) => string | undefined,
@@ -24,7 +27,7 @@ export function replaceNumbered(
   return texts.join('')
 }
 
-/** The same text with `$1` for `?`. */
+/** Rewrites `?` parameters to `$1`, `$2`, ... */
 export function withNumbers(sql: string): string {
   let position = 0
   const texts = tokenize(sql).map(({ kind, text }) =>
@@ -33,7 +36,7 @@ export function withNumbers(sql: string): string {
   return texts.join('')
 }
 
-/** The text of a statement with its parameters as literals of their types. */
+/** Returns a statement's SQL with its parameters inlined as typed literals. */
 export function withLiterals({ sql, params }: Pick<Statement, 'sql' | 'params'>): string {
   if (params.length === 0) return sql
   return replaceNumbered(withNumbers(sql), (number) => {

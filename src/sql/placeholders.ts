@@ -8,7 +8,10 @@ export interface Placeholder {
 
 const PLACEHOLDER = /\$\{(?:(schema)|(schema|db|dir|secret):([a-z][a-z0-9_]*))\}/g
 
-/** Similar texts such as `${x}` or `${dir:Lake}` stay, because they may be part of a string. */
+/**
+ * Replaces the placeholders in a text. Lookalikes such as `${x}` or `${dir:Lake}` stay, because
+ * they may be part of a string.
+ */
 export function bindPlaceholders(
   text: string,
   resolve: (placeholder: Placeholder) => string,

@@ -2,10 +2,13 @@ import { closingBracket, depthChange, outsideBrackets, splitAtCommas } from './b
 import { isKeyword } from './keywords.js'
 import type { Token } from './lexer.js'
 
-/** What a token has in common with all tokens of its kind. For example, every string has the same mask. */
+/** Maps a token to a mask that all tokens of its kind share. For example, every string has the same mask. */
 export type TokenMask = (tokens: readonly Token[], index: number) => string
 
-/** Statements that mean the same get the same skeleton. The result need not be valid SQL. */
+/**
+ * Normalizes tokens so that equivalent statements get the same skeleton. The result need not be
+ * valid SQL.
+ */
 export function plainTokens(tokens: readonly Token[], mask: TokenMask): readonly Token[] {
   const steps = [withoutCasts, withoutAliases, withoutSigns, withoutDoubleBrackets]
   const plain = steps.reduce((current, step) => step(current), withoutEnd(tokens))
@@ -16,7 +19,7 @@ function withoutEnd(tokens: readonly Token[]): readonly Token[] {
   return tokens.at(-1)?.text === ';' ? withoutEnd(tokens.slice(0, -1)) : tokens
 }
 
-/** Rewrites `CAST(x AS T)` to `x::T`, or to `(x)::T` where x is more than one token. */
+/** Rewrites `CAST(x AS T)` to `x::T`, or to `(x)::T` if x has more than one token. */
 function withoutCasts(tokens: readonly Token[]): readonly Token[] {
   const at = tokens.findIndex(
     (token, index) => /^cast$/i.test(token.text) && tokens[index + 1]?.text === '(',
@@ -37,7 +40,7 @@ function castAs(tokens: readonly Token[], from: number, end: number): number | u
   return [...outsideBrackets(tokens, from, end)].find((at) => /^as$/i.test(tokens[at]?.text ?? ''))
 }
 
-/** `WITH c AS (...)`, `AS SELECT` and the names in an ATTACH are kept. */
+/** Removes aliases. `WITH c AS (...)`, `AS SELECT` and the names in an ATTACH are kept. */
 function withoutAliases(tokens: readonly Token[]): readonly Token[] {
   const kept: Token[] = []
   for (let at = 0; at < tokens.length; at += 1) {
@@ -101,7 +104,7 @@ function isLead({ kind, text }: Token): boolean {
   return text === ';' || (kind === 'word' && CLAUSE_WORDS.has(text.toUpperCase()))
 }
 
-/** Shortens the clauses outside of brackets, and what is inside of each bracket before. */
+/** Shortens each clause, starting with those inside brackets. */
 function shortened(tokens: readonly Token[], mask: TokenMask): readonly Token[] {
   const clauses: Token[][] = [[]]
   for (let at = 0; at < tokens.length; at += 1) {
@@ -128,7 +131,7 @@ function shortenedClause(clause: readonly Token[], mask: TokenMask): readonly To
   const ordered = /^(?:select|distinct|returning)$/i.test(word)
     ? items.toSorted((one, other) => compare(one.shape, other.shape))
     : items
-  // Tables in a FROM are all kept: two tables are a join, even where both have the same shape.
+  // Keep all tables in a FROM, because two tables are a join even if they have the same shape.
   const isFrom = /^from$/i.test(word)
   const kept = ordered.filter(({ shape }, at) => isFrom || shape !== ordered[at - 1]?.shape)
   return [...lead, ...kept.flatMap(({ item }, at) => (at > 0 ? [COMMA, ...item] : item))]

@@ -4,7 +4,7 @@ import { placedTokens, type TokenWithDepth } from './placed-tokens.js'
 import { splitStatements } from './split.js'
 import { stringValue } from './string-value.js'
 
-/** A path from which a text reads, and where the literal with the path is in the text. */
+/** A path that a SQL text reads, and the position of its literal in the text. */
 export interface ReadPath {
   readonly path: string
   readonly start: number
@@ -12,13 +12,13 @@ export interface ReadPath {
   readonly kind: ReadKind
 }
 
-/** A pattern of data files, a database file with its log, or a folder, all of whose files are read. */
+/** A glob of data files, a database file with its WAL, or a folder whose files are all read. */
 type ReadKind = 'data' | 'database' | 'folder'
 
-/** A quick look that spares most texts the tokens. */
+/** A cheap prefilter that avoids tokenizing most texts. */
 const MAY_HAVE_PATH = /['"][^'"]*[./][^'"]*['"]/
 const READS_FILES = /^(?:READ_\w+|PARQUET_\w+|SNIFF_CSV|GLOB|ST_READ\w*)$/
-/** DuckDB reads a file in the place of a table only where its name ends so. */
+/** DuckDB treats a table name as a file only if it has one of these extensions. */
 const DATA_FILE = /\.(?:csv|tsv|parquet|json|ndjson|jsonl|txt|xlsx|arrow|db|duckdb)(?:\.\w+)?$/i
 const BEFORE_TABLE = new Set(['FROM', 'JOIN', 'TABLE', 'SUMMARIZE', 'DESCRIBE', 'PIVOT', 'UNPIVOT'])
 const ENDS_TABLES = new Set([
@@ -75,7 +75,10 @@ function isAmongTables(tokens: readonly TokenWithDepth[], at: number): boolean {
   return inside?.word === 'FROM' && inside.depth === depth
 }
 
-/** The function in whose brackets a token stands, in upper case; empty outside of a call. */
+/**
+ * Returns the uppercase name of the function call that encloses a token, or an empty string outside
+ * a call.
+ */
 export function callAround(tokens: readonly TokenWithDepth[], at: number): string {
   const depth = (tokens[at]?.depth ?? 0) - 1
   const open = tokens.findLastIndex(

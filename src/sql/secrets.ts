@@ -3,48 +3,63 @@ import { isSignificant, type Token, tokenize } from './lexer.js'
 import { statementKind } from './statement-kind.js'
 
 export interface WrittenSecret {
-  /** The option, setting or key whose value it is, such as `PASSWORD`. */
+  /** The option, setting or key that the secret is the value of, such as `PASSWORD`. */
   readonly option: string
-  /** What stands between its quotes, escapes included. */
+  /** The text between the quotes, with escapes left as they are. */
   readonly text: string
-  /** Its quotes; both are empty for a value without quotes. */
+  /** The opening and closing quotes. Both are empty for an unquoted value. */
   readonly quotes: readonly [string, string]
-  /** Whether it is only a part of a string, such as the password in a URL. */
+  /** Whether the secret is only part of a string, such as the password in a URL. */
   readonly isPart: boolean
-  /** Whether it stands in a value of a table, such as an inserted URL. */
+  /** Whether the secret is part of table data, such as an inserted URL. */
   readonly isData: boolean
 }
 
-/** Statements that exist to name credentials: each of their strings is one, unless its option is known to be none. */
+/**
+ * Statements that define credentials. Every string in them is a secret, unless its option is in
+ * ORDINARY_OPTION.
+ */
 const OF_CREDENTIALS = /^(?:CREATE|ALTER) (?:USER|ROLE|GROUP|SECRET|SERVER|SUBSCRIPTION)$/
 const ORDINARY_OPTION =
   /^(?:type|provider|scope|region|endpoint|url_style|use_ssl|host|hostaddr|port|database|dbname|user|until|connection|server|version|chain|refresh|profile|verify_ssl|url_compatibility_mode)$/i
-/** Statements that set something, some of it secret: `SET s3_secret_access_key = '...'`. */
+/** Statements with options that may be secret, as in `SET s3_secret_access_key = '...'`. */
 const OF_SETTINGS = /^(?:SET|ATTACH|PRAGMA|CALL|ALTER SYSTEM|ALTER DATABASE)$/
 const SECRET_OPTION =
   /(?:pass(?:word|wd|phrase)?|pwd|secret|token|credentials?|key|key_id|connection_string)$/i
-/** In ATTACH these name a secret that CREATE SECRET has made. */
+/** In ATTACH, these options only name a secret that CREATE SECRET defined. */
 const NAME_OF_SECRET = /^(?:meta_)?secret$/i
-/** Keys of a struct or MAP whose value is never data: the header of a request, and a key of an encrypted Parquet file. */
+/**
+ * Struct or MAP keys whose value is always a secret: an HTTP authorization header, or the key of an
+ * encrypted Parquet file.
+ */
 const SECRET_KEY = /^(?:(?:proxy[-_])?authorization|footer_key_value)$/i
-/** Its arguments are the name of a key and the key. */
+/** This pragma's arguments are a key's name and the key itself. */
 const PARQUET_KEY = /^PRAGMA\s+add_parquet_key\b/i
-/** Their strings are values of tables. */
+/** Statements whose strings are table data. */
 const OF_DATA = /^(?:INSERT|UPDATE|DELETE|MERGE)$/
-/** A key among the parameters of a URL or connection string: `?motherduck_token=...`, `;AccountKey=...`. */
+/**
+ * A key in the parameters of a URL or connection string, such as `?motherduck_token=...` or
+ * `;AccountKey=...`.
+ */
 const PARAMETER_KEY = /(?<=[?&;])([\w-]*(?:token|secret|key|signature|sig))=(?!\$\{)([^\s&;'"]+)/gi
-/** In the header of a request, as a program is given it: `Authorization: Bearer ...`. */
+/** The credential in an HTTP header that is passed as text, such as `Authorization: Bearer ...`. */
 const HEADER = /(?<=\b(authorization): *(?:bearer|basic|token) +)(?!\$\{)([^\s"']+)/gi
 const BETWEEN = /^(?:=|=>|:|:=|to)$/i
 const VALUES = new Set(['string', 'number', 'word', 'quoted-identifier', 'unterminated'])
-/** The kind of a statement is decided by so many of its first words. */
+/** The number of leading tokens used to determine a statement's kind. */
 const HEAD_TOKENS = 100
-/** A text has no secret unless something in it can take one and something names one. Few statements need a closer look. */
+/**
+ * Prefilters. A text can only contain a secret if it has both syntax that takes one and a word that
+ * names one, which few statements do.
+ */
 const MAY_TAKE =
   /\b(?:create|alter|attach|set|set_config|pragma|call|pass\w*|pwd|authorization|footer_key_value)\b|:=|=>|:\/\//i
 const MAY_HAVE = /pass|pwd|secret|token|credential|key|authorization|connection_string|:\/\//i
 
-/** Grammar and names of options decide what is a secret, not the value: a column `password` is data. */
+/**
+ * Replaces the secrets in a SQL text. Syntax and option names decide what is a secret, not the
+ * value, so a `password` column is data.
+ */
 export function replaceSecrets(sql: string, replace: (secret: WrittenSecret) => string): string {
   if (!MAY_TAKE.test(sql) || !MAY_HAVE.test(sql)) return sql
   const statements: Token[][] = [[]]
@@ -55,7 +70,7 @@ export function replaceSecrets(sql: string, replace: (secret: WrittenSecret) => 
   return statements.flatMap((tokens) => replaced(tokens, replace)).join('')
 }
 
-/** A SQL text with `***` in the place of its secrets. */
+/** Replaces the secrets in a SQL text with `***`. */
 export function withoutSecrets(sql: string): string {
   return replaceSecrets(sql, ({ isPart }) => (isPart ? MASK : `'${MASK}'`))
 }
@@ -81,17 +96,20 @@ function replaced(tokens: readonly Token[], replace: Replace): readonly string[]
   })
 }
 
-/** How the secrets of a statement are found. */
+/** Returns the predicate that detects secrets in this kind of statement. */
 function secretsOf(kind: string, sql: string): (tokens: readonly Token[], at: number) => boolean {
   if (OF_CREDENTIALS.test(kind) || PARQUET_KEY.test(sql)) return isCredential
   if (kind === 'ATTACH')
     return (tokens, at) =>
       isSecretValue(tokens, at) && !NAME_OF_SECRET.test(optionBefore(tokens, at))
-  // Anywhere else a `password` is a column of the application, and its values are data.
+  // In other statements, `password` is an application column and its values are data.
   return OF_SETTINGS.test(kind) ? isSecretValue : isNamedSecret
 }
 
-/** `ALTER USER` inside of a function, `password := '...'`, and `'Authorization': '...'` of a request. */
+/**
+ * Detects secrets in any statement: `ALTER USER` inside a function, `password := '...'`, or a
+ * request's `'Authorization': '...'`.
+ */
 function isNamedSecret(tokens: readonly Token[], at: number): boolean {
   if (tokens[at]?.kind !== 'string') return false
   const before = tokens[at - 1]?.text ?? ''
@@ -103,7 +121,7 @@ function isNamedSecret(tokens: readonly Token[], at: number): boolean {
 
 function textOf({ kind, text }: Token, statement: string, replace: Replace): string {
   if (kind !== 'string' && kind !== 'unterminated') return text
-  // The body of a DO or of a function is SQL again.
+  // The body of a DO block or function is itself SQL.
   const body = /^(\$\w*\$)([\s\S]*)\1$/.exec(text)
   if (body) return `${body[1]}${replaceSecrets(body[2] ?? '', replace)}${body[1]}`
   if (!/[=@]|authorization:/i.test(text)) return text
@@ -120,7 +138,7 @@ function textOf({ kind, text }: Token, statement: string, replace: Replace): str
     .replace(HEADER, (_, option: string, value: string) => part(option, value))
 }
 
-/** Whether a value is one that somebody has written, and neither a placeholder nor already removed. */
+/** Whether a value is a real secret: not empty, not a placeholder, and not already masked. */
 function isGiven(text: string): boolean {
   return text !== '' && text !== MASK && !/^\$\{[^{}]*\}$/.test(text)
 }
@@ -131,7 +149,8 @@ function isCredential(tokens: readonly Token[], at: number): boolean {
   if (tokens[at + 1]?.text === ':') return false
   if (token?.kind === 'string' || token?.kind === 'unterminated')
     return !ORDINARY_OPTION.test(optionBefore(tokens, at))
-  // A secret may be written without quotes, but only inside of the brackets: before them its name follows SECRET.
+  // An unquoted value only counts inside the parentheses. Before them, the word after SECRET is the
+  // secret's name.
   return tokens.slice(0, at).some(({ text }) => text === '(') && isSecretValue(tokens, at)
 }
 

@@ -1,6 +1,9 @@
 import { statementKind } from './statement-kind.js'
 
-/** `OF_SESSION` finds those that do leave state, such as CREATE TEMP TABLE. */
+/**
+ * Statement kinds that normally leave no session state. `SESSION_STATE_WORD` finds the exceptions,
+ * such as CREATE TEMP TABLE.
+ */
 const WITHOUT_STATE =
   /^(?:SELECT|SHOW|DESCRIBE|SUMMARIZE|INSERT|UPDATE|DELETE|COMMIT|ROLLBACK|(?:CREATE|DROP|ALTER) (?:TABLE|VIEW|SCHEMA|INDEX|SEQUENCE|TYPE|MACRO))$/
 const OF_SESSION = /\b(?:temp|temporary|setseed|set_config)\b/i

@@ -4,7 +4,10 @@ import { isKeyword } from './keywords.js'
 import { significantTokens, type Token } from './lexer.js'
 import { plainTokens } from './plain-tokens.js'
 
-/** `insert into t values (1, 'x'), (2, 'y')` has the skeleton `INSERT INTO i1 VALUES (INTEGER, VARCHAR)`. */
+/**
+ * Reduces a statement to its shape, without names or values. `insert into t values (1, 'x'), (2,
+ * 'y')` has the skeleton `INSERT INTO i1 VALUES (INTEGER, VARCHAR)`.
+ */
 export const skeleton = cachedByText((sql): string => {
   const tokens = plainTokens(significantTokens(sql), maskOf)
   const names = new Map<string, string>()
@@ -15,13 +18,13 @@ export const skeleton = cachedByText((sql): string => {
   return layOut(words)
 })
 
-/** Stands for any name until names get their numbers. */
+/** The mask for any name, before names are numbered. */
 const NAME = 'i'
 
 /** After one of these words, a name before a bracket is an object with a list of columns, and not a function call. */
 const BEFORE_OBJECT = /^(?:into|table|exists|view|on|with|recursive|as|index|\.)$/i
 
-/** What replaces a token in a skeleton. All names have the same mask. */
+/** Returns the text that replaces a token in a skeleton. All names have the same mask. */
 function maskOf(tokens: readonly Token[], index: number): string {
   const token = tokens[index] as Token
   switch (token.kind) {

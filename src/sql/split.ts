@@ -8,7 +8,10 @@ export interface StatementSlice {
   readonly end: number
 }
 
-/** Splits a text as DuckDB's extractStatements does. Empty statements are left out, and comments around a statement. */
+/**
+ * Splits a text into statements as DuckDB's extractStatements does. Drops empty statements and the
+ * comments around each statement.
+ */
 export const splitStatements = cachedByText((text): readonly StatementSlice[] => {
   const slices: StatementSlice[] = []
   let current: Token[] = []

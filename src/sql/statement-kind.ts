@@ -22,7 +22,10 @@ const RETURN_ROWS = new Set([
   'PRAGMA',
 ])
 
-/** In upper case: `SELECT` (also for FROM, VALUES, WITH ... SELECT), `CREATE TABLE`, ... Empty without tokens. */
+/**
+ * Returns the statement's kind in uppercase, such as `CREATE TABLE` or `SELECT` (also for FROM,
+ * VALUES and WITH ... SELECT). Empty for an empty text.
+ */
 export const statementKind = cachedByText((sql) => kindOf(significantTokens(sql)))
 
 export function isQuery(sql: string): boolean {
@@ -44,7 +47,10 @@ function kindOf(tokens: readonly Token[]): string {
   return SYNONYMS[first] ?? first
 }
 
-/** The bodies of CTEs are in brackets, and no FROM can come before the verb. */
+/**
+ * Finds the main verb of a WITH statement. CTE bodies are in parentheses, and no top-level FROM can
+ * precede the verb.
+ */
 function kindOfBody(tokens: readonly Token[]): string {
   const verb = plainTokens(tokens).find((token) => WITH_BODIES.has(upper(token)))
   return !verb || QUERY_WORDS.has(upper(verb)) ? 'SELECT' : upper(verb)

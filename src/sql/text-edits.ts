@@ -5,7 +5,7 @@ export interface TextEdit {
   readonly text: string
 }
 
-/** An edit that begins inside of an earlier one is ignored. */
+/** Applies edits to a text. An edit that starts inside an earlier one is ignored. */
 export function withEdits(sql: string, edits: readonly TextEdit[]): string {
   let [result, at] = ['', 0]
   for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start)) {

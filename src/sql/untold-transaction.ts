@@ -2,8 +2,9 @@ import { isSuccess, type Reply } from '../model/outcome.js'
 import { statementKind } from './statement-kind.js'
 
 /**
- * Whether a session is in a transaction that its endpoint does not report, after a statement with this reply. Some endpoints say
- * idle after every statement, and such a transaction still has to be ended.
+ * Whether, after this statement and reply, the session is in a transaction that its endpoint does
+ * not report. Some endpoints report idle after every statement, but their transactions still have
+ * to be ended.
  */
 export function isUntoldAfter(
   wasUntold: boolean,

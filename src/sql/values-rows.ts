@@ -17,7 +17,7 @@ export function rowsOfValues(
   return rows
 }
 
-/** The rows of an INSERT ... VALUES; none for anything else. */
+/** Returns the text ranges of the rows in an INSERT ... VALUES. Empty for any other statement. */
 export function insertedRows(sql: string): ReturnType<typeof rowsOfValues> {
   const tokens = /\binsert\b/i.test(sql) ? placedTokens(sql) : []
   const values = tokens.findIndex(({ word, depth }) => word === 'VALUES' && depth === 0)

@@ -49,7 +49,7 @@ export function isList(type: DuckType): type is ListType {
   return type.id === 'LIST' || type.id === 'ARRAY'
 }
 
-/** Without parameters, as in profiles: `DECIMAL`, `TIMESTAMP WITH TIME ZONE`. */
+/** The type's name without parameters, as used in profiles: `DECIMAL`, `TIMESTAMP WITH TIME ZONE`. */
 export function typeKey(type: DuckType): string {
   if (type.id !== 'SCALAR') return type.id
   const bracket = type.name.indexOf('(')

@@ -1,7 +1,10 @@
 import { type DuckType, isList, typeKey } from './duck-type.js'
 import { COUNTERPARTS, type PgKind, pgTypeOf, sharedKind } from './sql-types.js'
 
-/** Types of PostgreSQL that clients read as the same kind of value. Every other type is a family of its own. */
+/**
+ * Groups the PostgreSQL types that clients read as the same kind of value. Every other type is its
+ * own family.
+ */
 const FAMILIES: Readonly<Partial<Record<PgKind, string>>> = {
   int2: 'whole number',
   int4: 'whole number',
@@ -12,10 +15,14 @@ const FAMILIES: Readonly<Partial<Record<PgKind, string>>> = {
   jsonb: 'json',
 }
 
-/** The families in which a number can be sent whose type only DuckDB has, such as a HUGEINT. */
+/** The families that can carry a DuckDB-only numeric type, such as HUGEINT. */
 const NUMBERS: ReadonlySet<string> = new Set(['whole number', 'float', 'numeric'])
 
-/** A type that PostgreSQL has must be told as such, in any width. For others text is right, and what can hold them. */
+/**
+ * Whether an OID is acceptable for a DuckDB type. A type that PostgreSQL also has must be reported
+ * as that type, in any width. Other types may be reported as text, or as any type that can hold
+ * them.
+ */
 export function isFittingOid(type: DuckType, oid: number): boolean {
   const told = pgTypeOf(oid)
   if (typeKey(type) === '"NULL"') return true
@@ -28,7 +35,7 @@ function isFittingKind(type: DuckType, told: PgKind | undefined): boolean {
   const family = told && familyOf(told)
   const isText = family === undefined || family === 'text'
   if (key === 'VARCHAR') return isText
-  // DuckDB's JSON is a VARCHAR by another name, and drivers give the bits of a BIT as a text.
+  // DuckDB's JSON is an alias of VARCHAR, and drivers return a BIT as a string of bits.
   if (key === 'JSON' || key === 'BIT')
     return isText || family === familyOf(sharedKind(key) ?? 'text')
   const exact = sharedKind(key)
@@ -36,14 +43,17 @@ function isFittingKind(type: DuckType, told: PgKind | undefined): boolean {
   return isText || family === 'json' || canHold(key, family)
 }
 
-/** Whether values of a type that only DuckDB has can be sent as this type, which is not text. */
+/** Whether a DuckDB-only type can be sent as this non-text family. */
 function canHold(key: string, family: string): boolean {
   const wider = SENT_AS[key] ?? COUNTERPARTS.get(key)?.kind
   if (wider === undefined) return false
   return NUMBERS.has(familyOf(wider)) ? NUMBERS.has(family) : family === familyOf(wider)
 }
 
-/** Types without a counterpart that are sent as these all the same. GEOMETRY is sent as well-known binary. */
+/**
+ * Types without an exact counterpart, and the types that they may be sent as anyway. GEOMETRY is
+ * sent as well-known binary.
+ */
 const SENT_AS: Readonly<Record<string, PgKind>> = {
   TIMESTAMP_NS: 'timestamp',
   TIME_NS: 'time',

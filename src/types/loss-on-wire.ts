@@ -2,7 +2,10 @@ import { type DuckType, typeKey } from './duck-type.js'
 
 const sentences = new WeakMap<DuckType, { readonly sentence: string | undefined }>()
 
-/** What the protocol loses of a type, as a sentence. Such columns are compared by the projection `untagged`. */
+/**
+ * Describes what the protocol loses of a type, if anything. Such columns are compared with the
+ * `untagged` projection.
+ */
 export function lostOnWire(type: DuckType): string | undefined {
   const known = sentences.get(type)
   if (known) return known.sentence

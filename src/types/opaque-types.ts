@@ -7,7 +7,10 @@ const READABLE = new Set(SCALAR_SPELLINGS)
 
 const known = new WeakMap<DuckType, boolean>()
 
-/** Whether values are compared as a whole: a UNION, a VARIANT, or JSON in a list cannot be split without doubt. */
+/**
+ * Whether values must be compared as whole texts, because a UNION, a VARIANT, or JSON in a list
+ * cannot be parsed unambiguously.
+ */
 export function isTextual(type: DuckType): boolean {
   const answer = known.get(type) ?? askTextual(type)
   known.set(type, answer)

@@ -13,7 +13,10 @@ export function spellings(
   )
 }
 
-/** The types for which all servers examined use the same OIDs (reference: wire protocol tables of four servers). */
+/**
+ * The types for which all four examined servers use the same OIDs, according to their wire protocol
+ * type tables.
+ */
 export const COMMON_TYPES = {
   ...oidsOf('BOOLEAN', 'TINYINT', 'SMALLINT', 'INTEGER', 'USMALLINT', 'BIGINT', 'UBIGINT'),
   ...oidsOf('DECIMAL', 'FLOAT', 'DOUBLE'),

@@ -1,4 +1,7 @@
-/** The types that both have: PostgreSQL's name, and the OIDs of the type and of its arrays from pg_type.dat. */
+/**
+ * The types that DuckDB and PostgreSQL share. Each row has PostgreSQL's name, the type's OID and
+ * its array OID, from pg_type.dat.
+ */
 const SHARED = {
   BOOLEAN: ['bool', 16, 1000],
   SMALLINT: ['int2', 21, 1005],
@@ -20,7 +23,7 @@ const SHARED = {
   INTERVAL: ['interval', 1186, 1187],
 } as const
 
-/** The types that only DuckDB has, and the type above that can hold all of their values; null if none can. */
+/** DuckDB-only types, each with the shared type that can hold all its values, or null if none can. */
 const DUCKDB_ONLY = {
   TINYINT: 'SMALLINT',
   UTINYINT: 'SMALLINT',
@@ -37,7 +40,7 @@ const DUCKDB_ONLY = {
   '"NULL"': null,
 } as const
 
-/** The types that only PostgreSQL has: their kind, and the same OIDs (0 if there is no array type). */
+/** PostgreSQL-only types. Each row has the kind, the OID and the array OID (0 if there is no array type). */
 const POSTGRES_ONLY = {
   char: ['text', 18, 1002],
   name: ['text', 19, 1003],
@@ -81,10 +84,13 @@ export const SCALAR_NAMES: readonly string[] = [
   ...Object.keys(DUCKDB_ONLY),
 ]
 
-/** The same with their aliases. */
+/** SCALAR_NAMES plus their aliases. */
 export const SCALAR_SPELLINGS = [...SCALAR_NAMES, ...Object.keys(ALIASES)]
 
-/** By DuckDB's names, aliases included. A type of the table that has no codec here is an error of the compiler. */
+/**
+ * Builds a codec table keyed by DuckDB type name, including aliases. Omitting the codec for a type
+ * is a compile error.
+ */
 export function codecs<T>(
   integer: T,
   others: Readonly<Record<Exclude<DuckName, 'DECIMAL' | (typeof INTEGERS)[number]>, T>>,
@@ -103,23 +109,26 @@ export const OID = Object.fromEntries(PG_TYPES.map(([name, , oid]) => [name, oid
   Record<PgName, number>
 >
 
-/** The array types that are used for lists of scalars. They are sorted as texts, in which order reports print them. */
+/**
+ * The array OIDs used for lists of scalars. They are sorted as strings, which is the order that
+ * reports print them in.
+ */
 export const ARRAY_OIDS: readonly number[] = [
   ...Object.values(SHARED).map(([, , arrayOid]) => arrayOid),
   ...[POSTGRES_ONLY.oid[2], POSTGRES_ONLY.varchar[2], POSTGRES_ONLY.bit[2]],
 ].toSorted()
 
-/** DuckDB's type for each kind that it has, too. */
+/** Maps each shared PostgreSQL kind to its DuckDB type. */
 export const NAMES_BY_KIND = Object.fromEntries(
   sharedNames.map((name) => [SHARED[name][0], name]),
 ) as Readonly<Record<SharedKind, SharedName>>
 
-/** The kind of PostgreSQL's type for a type that both have; undefined for other types. */
+/** Returns the PostgreSQL kind of a shared type, or undefined for other types. */
 export function sharedKind(name: string): PgKind | undefined {
   return (SHARED as Readonly<Record<string, readonly [PgKind, ...unknown[]]>>)[name]?.[0]
 }
 
-/** The PostgreSQL type that can hold all values of a type of DuckDB. */
+/** The PostgreSQL type that can hold all values of a DuckDB type. */
 export interface PostgresCounterpart {
   readonly kind: PgKind
   readonly oid: number
@@ -133,7 +142,10 @@ function counterpart(name: SharedName, isWider: boolean): PostgresCounterpart {
   return { kind, oid, arrayOid, isWider }
 }
 
-/** By DuckDB's name, aliases included. Types without an entry have values that no type of PostgreSQL can hold. */
+/**
+ * Keyed by DuckDB type name, including aliases. A type has no entry if no PostgreSQL type can hold
+ * all its values.
+ */
 export const COUNTERPARTS: ReadonlyMap<string, PostgresCounterpart> = new Map([
   ...sharedNames.map((name) => [name, counterpart(name, name === 'DECIMAL')] as const),
   ...Object.entries(ALIASES).map(([alias, name]) => [alias, counterpart(name, false)] as const),
@@ -164,7 +176,7 @@ export function pgTypeOf(oid: number): OidType | undefined {
   return BY_OID.get(oid)
 }
 
-/** PostgreSQL's own name: `varchar[]`, where the kind is `text`. */
+/** Returns PostgreSQL's name for an OID. Unlike the kind, this distinguishes `varchar[]` from `text[]`. */
 export function nameOfOid(oid: number): string | undefined {
   const [name, , own] = PG_TYPES.find(([, , ...oids]) => oid > 0 && oids.includes(oid)) ?? []
   return name && `${name}${own === oid ? '' : '[]'}`
@@ -178,7 +190,7 @@ export function isAsciiType(oid: number): boolean {
   return known !== undefined && !WITH_ANY_LETTERS.has(known.kind)
 }
 
-/** PostgreSQL's own types have smaller OIDs. */
+/** PostgreSQL's built-in types have OIDs below this. */
 const CREATED_OID_MIN = 16_384
 
 /** Whether a type was created on the server, as an ENUM is in PostgreSQL. */

@@ -4,13 +4,13 @@ import { OID, type PgKind, pgTypeOf } from './sql-types.js'
 
 /** The modifier of a type without parameters. */
 const NONE = -1
-/** PostgreSQL adds this to the size of a text and to the precision of a numeric. */
+/** PostgreSQL adds this to a text length or numeric precision when it encodes the modifier. */
 const HEADER = 4
 /** The modifier of an INTERVAL also names its fields, in the upper bits. */
 const DIGITS_BITS = 0xffff
 const DIGITS_MAX = 6
 
-/** The digits after the second, for types of DuckDB that have fewer than a TIMESTAMP. */
+/** The fractional-second digits of DuckDB types that have fewer than TIMESTAMP. */
 const DIGITS: Readonly<Record<string, number>> = { TIMESTAMP_S: 0, TIMESTAMP_MS: 3 }
 
 const WITH_SECONDS: ReadonlySet<PgKind> = new Set([
@@ -18,7 +18,10 @@ const WITH_SECONDS: ReadonlySet<PgKind> = new Set([
 ])
 const WITH_LENGTH: ReadonlySet<number> = new Set([OID.varchar, OID.bpchar])
 
-/** What clients read from a wrong modifier. The usual mistake is 0 for -1: a JDBC client then shows no fractions. */
+/**
+ * Describes what clients would read from a wrong type modifier, or returns undefined if it is fine.
+ * The usual bug is 0 instead of -1, which makes JDBC clients drop fractional seconds.
+ */
 export function misreadModifier(type: DuckType, oid: number, modifier: number): string | undefined {
   const kind = pgTypeOf(oid)?.kind
   if (kind === undefined || modifier === NONE) return undefined

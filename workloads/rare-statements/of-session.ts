@@ -1,16 +1,19 @@
 import { type Capability, type Statement, statement } from '../../src/building-blocks.js'
 import { ORDERED } from '../plan-state.js'
 
-/** Statements that make something, use it and drop it or leave it. `n` is a number that no other name has. */
+/**
+ * A short scenario that creates an object, uses it, and may drop it. `n` is a number that makes its
+ * names unique.
+ */
 export interface Situation {
   readonly needs?: readonly Capability[]
   readonly lines: (n: number) => readonly (string | Statement)[]
 }
 
-/** Sent by the session that sends the others, unlike a plain text, which any session can read. */
+/** A read that must run in the scenario's own session. A plain SELECT string may run in any session. */
 const own = (sql: string) => statement(sql, { compare: ORDERED })
 
-/** What a session knows by itself, and what it is told about tables and queries. */
+/** Scenarios for session state (prepared statements, variables) and for introspection (EXPLAIN, DESCRIBE). */
 export const OF_SESSION = {
   'prepare-in-sql': {
     lines: (n) => [

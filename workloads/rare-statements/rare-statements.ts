@@ -189,7 +189,7 @@ export const rareStatements = defineWorkload({
     }),
 })
 
-/** One session does all that changes something, and either of them reads. */
+/** Adds a scenario. One session makes all changes, and either session may read. */
 function act(
   world: PlanState,
   { feature, situation }: { readonly feature: string; readonly situation: Situation },

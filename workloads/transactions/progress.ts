@@ -1,7 +1,7 @@
-/** After so many transactions one list is left behind and another one is begun, so that none gets long. */
+/** After this many transactions, one list is retired and a new one is started, so that no list gets long. */
 const TRANSACTIONS_PER_LIST = 20
 
-/** What the clients of a run share. */
+/** The counters that all clients of an execution share. */
 export class Progress {
   transactions = 0
   private lastValue = 0
@@ -11,7 +11,10 @@ export class Progress {
     return this.lastValue
   }
 
-  /** Of the lists that are in use now, the one with this number. Those that were left first come again at last. */
+  /**
+   * Returns the key of the active list with this number. Keys wrap around, so retired lists are
+   * eventually reused.
+   */
   list(number: number, lists: number): number {
     return (Math.floor(this.transactions / TRANSACTIONS_PER_LIST) + number) % lists
   }
@@ -19,7 +22,7 @@ export class Progress {
 
 export const newProgress = (): Progress => new Progress()
 
-/** How many lists so many transactions use. */
+/** Returns the number of lists that this many transactions need. */
 export function listsFor(transactions: number, atOnce: number): number {
   return Math.floor(transactions / TRANSACTIONS_PER_LIST) + atOnce
 }

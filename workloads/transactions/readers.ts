@@ -6,7 +6,7 @@ import { BALANCE, select } from './texts.js'
 import { does, read, transaction } from './transaction.js'
 
 const DEFAULTS = {
-  /** It reads what they have in use until so many writers have ended; without any, it reads everything once. */
+  /** Read the active keys until this many writers have finished. With 0, read everything once. */
   writers: 0,
   waitMs: 100,
   keys: 1,

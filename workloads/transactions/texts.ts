@@ -1,13 +1,13 @@
 import { type Statement, statement } from '../../src/building-blocks.js'
 
-/** A table with a row for each key. In `lists` values are appended, in the others replaced. */
+/** Tables with one row per key. Values are appended in `lists`, and overwritten in the others. */
 export type TableName = 'lists' | 'registers' | 'accounts'
 
 export const BALANCE = 100
 
 export interface Sizes {
   readonly lists: number
-  /** Of registers, and of accounts. */
+  /** The number of registers, which is also the number of accounts. */
   readonly others: number
 }
 
@@ -27,13 +27,13 @@ function rows(count: number, values: string): string {
   return Array.from({ length: count }, (_, key) => `(${key}, ${values})`).join(', ')
 }
 
-/** DuckDB has one level, which is PostgreSQL's REPEATABLE READ. */
+/** DuckDB has only one isolation level, which corresponds to PostgreSQL's REPEATABLE READ. */
 export function begin(isSerializable: boolean): Statement {
   const level = isSerializable ? 'SERIALIZABLE' : 'REPEATABLE READ'
   return statement('BEGIN', { postgres: `BEGIN ISOLATION LEVEL ${level}` })
 }
 
-/** Without a condition, such as `k = 3`, it reads all rows. */
+/** Selects the rows that match a condition such as `k = 3`, or all rows if there is none. */
 export function select(table: TableName, condition?: string): Statement {
   const columns = table === 'accounts' ? 'k, v, balance' : 'k, v'
   const where = condition === undefined ? '' : ` WHERE ${condition}`

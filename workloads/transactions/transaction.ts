@@ -11,7 +11,7 @@ import {
 import type { ClientRoutine } from '../attach-storm/at-once/talk.js'
 import { begin, select, type TableName } from './texts.js'
 
-/** Sends one statement of a transaction. Any answer but a success ends the transaction. */
+/** Sends one statement of a transaction. A failure throws, which ends the transaction. */
 export function* does(step: TransactionStep, what: Statement): ClientRoutine<readonly Row[]> {
   yield { kind: 'note', note: { kind: 'transacts', does: step } }
   const reply: Reply = yield { kind: 'send', statement: what }
@@ -29,7 +29,7 @@ interface Manner {
   readonly isKept: boolean
 }
 
-/** Does some work in a transaction of its own. False where the connection cannot be used afterwards. */
+/** Runs `work` in a transaction. Returns false if the connection is unusable afterwards. */
 export function* transaction(
   { isSerializable, isKept }: Manner,
   work: () => ClientRoutine<void>,
@@ -45,7 +45,7 @@ export function* transaction(
   }
 }
 
-/** A transaction that fails at its COMMIT is over already. */
+/** Rolls back after a failure, unless a failed COMMIT has already ended the transaction. */
 function* rollBack({ reply }: Failed): ClientRoutine<boolean> {
   if (reply.status === 'I') return true
   yield { kind: 'note', note: { kind: 'transacts', does: { kind: 'end' } } }
@@ -53,7 +53,7 @@ function* rollBack({ reply }: Failed): ClientRoutine<boolean> {
   return outcomes.every(isSuccess)
 }
 
-/** Ends the work of a transaction from any depth. The answer itself is recorded. */
+/** Aborts the work of a transaction from any depth. The failed reply is already recorded. */
 class Failed extends Error {
   override readonly name = 'Failed'
   readonly isLost: boolean

@@ -12,9 +12,12 @@ import { transactionsReader } from './readers.js'
 import { creation } from './texts.js'
 import { transactionsWriter } from './writer.js'
 
-/** How many transactions each session makes. */
+/** The number of transactions per session. */
 const TRANSACTIONS = 10
-/** With many sessions a read takes longer and has more rows, so the pause after it is longer. */
+/**
+ * The pause after a read. It grows with the number of sessions, because reads then return more rows
+ * and take longer.
+ */
 const PAUSE_MS = 20
 const PAUSE_MS_PER_SESSION = 2
 
@@ -35,7 +38,7 @@ export const transactions = defineWorkload({ ...base, atOnce: defineWorkload(bas
 
 interface Drawn {
   readonly seed: number
-  /** Only PostgreSQL is asked for it. */
+  /** Only affects PostgreSQL. */
   readonly serializable: boolean
 }
 

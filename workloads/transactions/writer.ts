@@ -14,7 +14,7 @@ import { does, read, transaction } from './transaction.js'
 const DEFAULTS = {
   seed: 0,
   transactions: 1,
-  /** So many registers and accounts there are, and so many lists are in use at a time. */
+  /** The number of registers, of accounts, and of lists that are active at the same time. */
   keys: 1,
   lists: 1,
   serializable: false,
@@ -68,7 +68,10 @@ function* transactions(writing: Writing): ClientRoutine<void> {
   }
 }
 
-/** All of them are about two neighbours, so that transactions often meet, and come to a key again. */
+/**
+ * Runs a few operations on two adjacent keys, so that transactions often conflict and often revisit
+ * a key.
+ */
 function* operations(writing: Writing): ClientRoutine<void> {
   const { args, dice } = writing
   const first = dice.below(args.keys)
@@ -96,13 +99,16 @@ function* readRegister(_: Writing, [one]: KeyPair): ClientRoutine<void> {
   yield* read('registers', `k = ${one}`)
 }
 
-/** What it writes may depend on both, so of two transactions that each change another one, one has to see the other. */
+/**
+ * Reads two registers and writes one. If two transactions each write a different one,
+ * serializability requires that one sees the other's write.
+ */
 function* changeRegister(writing: Writing, [one, other]: KeyPair): ClientRoutine<void> {
   yield* read('registers', `k IN (${one}, ${other})`)
   yield* replace(writing, 'registers', one)
 }
 
-/** It writes the balances that it computes from those that it has read, so that a lost update changes their sum. */
+/** Computes the new balances from those that it read, so that a lost update changes their sum. */
 function* transfer(writing: Writing, [from, to]: KeyPair): ClientRoutine<void> {
   const rows = yield* read('accounts', `k IN (${from}, ${to})`)
   const amount = 1 + writing.dice.below(AMOUNT_MAX)

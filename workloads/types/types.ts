@@ -21,7 +21,7 @@ import {
 } from '../../src/building-blocks.js'
 import { featuresOf } from '../features.js'
 
-/** Ordinary values for each type, beside its boundary values. */
+/** The number of ordinary values per type, in addition to its boundary values. */
 const ORDINARY = 2
 
 /** Selects the boundary values of each type as a column, after a row of NULLs. A type with fewer values repeats them. */
@@ -61,13 +61,13 @@ function ordinary(type: ScalarType, dice: Dice): readonly string[] {
   return Array.from({ length: ORDINARY }, () => type.ordinary(dice))
 }
 
-/** A NULL has its type, too: the first row is all NULL, and it decides the types of the columns. */
+/** NULL is cast too, because the all-NULL first row determines the column types. */
 function cell(type: ScalarType, values: readonly (string | null)[], row: number): string {
   const text = values[row % values.length] ?? null
   return text === null ? `NULL::${type.name}` : literal({ type: type.name, text })
 }
 
-/** Types in one statement: few, so that a reduced case is easy to read. */
+/** The number of types per statement. It is small so that a reduced case is easy to read. */
 const TYPES_TOGETHER = 4
 const STEPS_TOGETHER_MAX = 5
 const STATEMENTS_MAX = Math.ceil(COLUMN_TYPES.length / TYPES_TOGETHER)
@@ -109,7 +109,10 @@ function nextTypes(world: World, dice: Dice): void {
   else tell(world, 'as-parameters', echoed(next, dice))
 }
 
-/** Its results come as text and, where possible, by COPY (rows) and in binary (parameters, too). */
+/**
+ * Sends a statement with text results and, if supported, also through COPY (for rows) and with
+ * binary results and parameters.
+ */
 function tell(world: World, feature: string, statement: Statement): void {
   const { script, context } = world
   const same = `t${world.statements}`

@@ -3,16 +3,19 @@ import { HOME, inHome, LEAVE, numbers } from '../attach-storm/at-once/at-once.js
 import { stormClock } from '../attach-storm/at-once/clock.js'
 
 const SESSIONS = 8
-/** How many writes each session makes where the user asks for a number of sessions. */
+/** The number of writes per session if the user sets the number of sessions. */
 const WRITES_AT_ONCE = 1_000
 const WATCHERS = 2
 export const READERS = 3
 
-/** How many sessions write, and how many writes they make together. `each` is for a run in which the user names neither. */
+/**
+ * Returns the number of writing sessions and their total writes. `each` is the default number of
+ * writes per session.
+ */
 export function sizeOfBurst({ clients }: WorkloadContext, each: number) {
   const sessions = clients?.sessions ?? clients?.writers ?? SESSIONS
   const most = sessions * (clients?.sessions === undefined ? each : WRITES_AT_ONCE)
-  // Where the user says how many writes there are, all of them are made, however long that takes.
+  // If the user sets the number of writes, there is no time limit.
   return { sessions, total: clients?.commits ?? most, hasClock: clients?.commits === undefined }
 }
 
@@ -23,11 +26,17 @@ interface Burst extends ReturnType<typeof sizeOfBurst> {
   readonly writer: (number: number, writes: number) => Program
   readonly watcher: (number: number) => Program
   readonly reader: (number: number) => Program
-  /** Whether each reader is on a node of its own. Else the first is on the leader and the others elsewhere, as the watchers are. */
+  /**
+   * Put each reader on a different node. Otherwise, as for watchers, the first is on the leader and
+   * the rest are on followers.
+   */
   readonly readsEachNode?: boolean
 }
 
-/** Sessions write at once, watchers read meanwhile, and readers afterwards. */
+/**
+ * Builds a plan in which writers run concurrently, watchers read during the writes, and readers
+ * read afterwards.
+ */
 export function planOfBurst({ sessions: count, total, ...burst }: Burst): Plan {
   const steps = burst.creation.map(inHome)
   const sessions = [HOME]

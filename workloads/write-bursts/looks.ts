@@ -10,7 +10,7 @@ import {
 import { ALL_COUNTERS, ALL_ROWS, SUMS_BY_SESSION, TOTALS } from './texts.js'
 
 const WATCH = {
-  /** It ends when this many writers have ended. */
+  /** The watcher stops once this many writers have finished. */
   writers: 1,
   waitMs: 100,
 }
@@ -36,9 +36,9 @@ function* watch({ writers, waitMs }: typeof WATCH, { share }: ClientCall): Clien
 }
 
 const READ = {
-  /** How many readers there are, each on a node of its own. */
+  /** The number of readers, each on a different node. */
   readers: 1,
-  /** How often each looks whether all nodes show the same, so that followers can catch up. */
+  /** The maximum number of polls while waiting for followers to catch up. */
   tries: 100,
   waitMs: 100,
 }

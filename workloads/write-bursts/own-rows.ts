@@ -6,14 +6,17 @@ import {
   type Reply,
 } from '../../src/building-blocks.js'
 
-/** Each session has this many keys for its rows. */
+/** The size of each session's key range. */
 export const KEYS_PER_SESSION = 1_000_000
 
-/** A row that a write is about to change is taken out until the answer comes, so that no later write depends on it. */
+/**
+ * Tracks the rows that one session has written. A row with a pending write is set aside until the
+ * response arrives, so that no later write depends on it.
+ */
 export class OwnRows {
   private readonly values = new Map<string, number>()
   private nextKey: number
-  /** The keys of writes without an answer. */
+  /** The keys of writes with an unknown outcome. */
   private readonly unsure: string[] = []
 
   constructor(sessionNumber: number) {
@@ -55,7 +58,7 @@ export class OwnRows {
     }
   }
 
-  /** The number of rows and the sum of their values, and the keys of which nobody knows. */
+  /** The expected row count and sum of values, and the keys to exclude because their state is unknown. */
   get sums(): {
     readonly row: readonly [count: string, sum: string | null]
     readonly except: readonly string[]

@@ -1,8 +1,8 @@
 import { KEYS_PER_SESSION } from './own-rows.js'
 
-/** Rows with a unique key. */
+/** The table with a unique key. */
 export const KEYED = '${schema}.keyed'
-/** Rows without one, where a write that is applied twice leaves a row twice. */
+/** The table without a key, in which a write that is applied twice leaves a duplicate row. */
 export const PLAIN = '${schema}.plain'
 export const COUNTERS = '${schema}.counters'
 
@@ -21,7 +21,7 @@ export function creation({ hasKeys }: { readonly hasKeys: boolean }): readonly s
 
 const ALL = `(SELECT k, v FROM ${KEYED} UNION ALL SELECT k, v FROM ${PLAIN}) AS written`
 
-/** Differs between two nodes of which one lacks a write. */
+/** A checksum query whose result differs between two nodes if one is missing a write. */
 export const TOTALS = `SELECT count(*) AS rows, sum(k) AS keys, sum(v) AS total, (SELECT sum(n) FROM ${COUNTERS}) AS counted FROM ${ALL}`
 
 export const ALL_ROWS = `SELECT k, v FROM ${ALL}`

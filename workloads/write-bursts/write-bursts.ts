@@ -11,9 +11,12 @@ import { burstReader, burstWatcher } from './looks.js'
 import { creation } from './texts.js'
 import { burstWriter } from './writer.js'
 
-/** How many writes each session makes. */
+/** The number of writes per session. */
 const WRITES = 25
-/** With many sessions a read takes longer and has more rows, so the pause after it is longer. */
+/**
+ * The pause after a read. It grows with the number of sessions, because reads then return more rows
+ * and take longer.
+ */
 const PAUSE_MS = 50
 const PAUSE_MS_PER_SESSION = 5
 

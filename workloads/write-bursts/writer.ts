@@ -145,7 +145,7 @@ const DEFAULTS = {
   number: 0,
   seed: 0,
   writes: 1,
-  /** Whether the endpoint has unique keys, RETURNING, and parameters in binary. */
+  /** Whether the endpoint supports unique keys, RETURNING, and binary parameters. */
   keys: false,
   returning: false,
   binary: false,
@@ -153,11 +153,14 @@ const DEFAULTS = {
 
 type WriterArgs = typeof DEFAULTS
 
-/** The number of ways in which sessions send their writes. Of those that do it in one way, every second has a table with a key. */
+/**
+ * The number of protocol modes that sessions use. Within each mode, every second session writes to
+ * the keyed table.
+ */
 const WAYS = 4
-/** A session with pipelines sends this many writes before it reads the first answer. */
+/** A pipelining session sends this many writes before it reads the first response. */
 const PIPELINED = 5
-/** Between two reads of its own rows, a session makes about this many requests. */
+/** A session reads its own rows about once per this many requests. */
 const READS_EVERY = 25
 
 export const burstWriter = defineProgram({

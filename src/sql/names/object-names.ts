@@ -13,7 +13,7 @@ export type ObjectKind =
   | 'database'
   /** A column that is qualified by its table: `public.orders.id`. */
   | 'column'
-  /** What a sequence is dropped with: a table in DuckDB, a column of a table in PostgreSQL. */
+  /** The target of a sequence's OWNED BY: a table in DuckDB, or a column in PostgreSQL. */
   | 'owner'
 
 /** How a statement uses an object. The guard checks `creates` and `changes`; dropping counts as a change. */
@@ -29,7 +29,7 @@ export interface ObjectName {
   readonly isTemporary?: true
   /** The name is the content of a string: `nextval('s.ids')`. */
   readonly isString?: true
-  /** No schema can stand before the name: `('s').nextval()`, `PRAGMA show_tables`. */
+  /** The name cannot be schema-qualified, as in `('s').nextval()` or `PRAGMA show_tables`. */
   readonly isFixed?: true
   /** The name may be that of a setting: `SHOW x` shows a table or a setting. */
   readonly maybeSetting?: true
@@ -40,7 +40,7 @@ export function lastName({ end }: Pick<ObjectName, 'end'>, tokens: readonly Toke
   return identifierName(tokens[end - 1]?.text ?? '').toLowerCase()
 }
 
-/** The names of the common table expressions (CTEs) that are visible at a place, in lower case. */
+/** The lowercase names of the common table expressions (CTEs) in scope. */
 type Visible = ReadonlySet<string>
 
 interface NameContext {
@@ -116,7 +116,10 @@ const COMMENTED: Readonly<Record<string, ObjectKind>> = {
   DATABASE: 'database',
 }
 
-/** In the order of the text. The statement comes from an outline that has at least the nodes of NAMING_RULES. */
+/**
+ * Lists the object names in a statement, in text order. The statement's tree must contain at least
+ * the nodes of NAMING_RULES.
+ */
 export function objectNames(
   statement: SyntaxNode,
   tokens: readonly Token[],
@@ -128,7 +131,7 @@ export function objectNames(
 
 class Finder {
   readonly names: ObjectName[] = []
-  /** Where names begin that were found: several rules may match at one place, which still holds one name. */
+  /** The start positions of the names found so far. Several rules may match the same name. */
   private readonly starts = new Set<number>()
 
   constructor(private readonly tokens: readonly Token[]) {}
@@ -150,7 +153,7 @@ class Finder {
     }
   }
 
-  /** A recursive view reads itself as if it were a CTE, by its name alone. */
+  /** A recursive view refers to itself by its unqualified name, like a CTE. */
   private insideView(node: SyntaxNode, place: NameContext): NameContext {
     const name = node.children.find(({ rule }) => rule === 'QualifiedName')
     const words = [node.start - 1, node.start].map((at) => this.word(at))
@@ -168,7 +171,7 @@ class Finder {
     }
   }
 
-  /** A CTE can refer to those before it, and to itself where the clause is recursive. */
+  /** Visits a WITH clause. A CTE can refer to earlier ones, and to itself if the clause is recursive. */
   private expressions(clause: SyntaxNode, before: Visible): Visible {
     const isRecursive = this.word(clause.start + 1) === 'RECURSIVE'
     let visible = before
@@ -263,7 +266,7 @@ class Finder {
   }
 }
 
-/** Grammar rules whose syntax for names is different from all others. */
+/** Grammar rules that need special handling to find their names. */
 const SPECIAL: Readonly<Record<string, (finder: Finder, node: SyntaxNode) => void>> = {
   DropType: (finder, node) => finder.below(node, 'QualifiedTypeName', ['type', 'changes']),
   DropTableFunction: (finder, node) =>
@@ -291,7 +294,7 @@ function detached(finder: Finder, node: SyntaxNode): void {
   finder.below(node, 'CatalogName', ['database', 'changes'])
 }
 
-/** The rules whose nodes are read here: a few of the some hundred in a tree. */
+/** The rules whose nodes this module reads. A full tree has several hundred more. */
 export const NAMING_RULES: ReadonlySet<string> = new Set([
   ...['BaseTableName', 'DropFunction', 'CopyTable', 'WithClause', 'WithStatement'],
   ...[

@@ -3,17 +3,17 @@ import type { Grammar } from '../peg/grammar.js'
 import { parseText, type SyntaxNode } from '../peg/parse.js'
 import { NAMING_RULES, type ObjectName, objectNames } from './object-names.js'
 
-/** A node without what is below it: the trees of some thousand statements are a gigabyte. */
+/** A syntax node without its children. The full trees of a few thousand statements would take a gigabyte. */
 export type StatementNode = Pick<SyntaxNode, 'rule' | 'start' | 'end'>
 
 /** The kind of a statement and the objects that it names. Positions are indices of its significant tokens. */
 export interface StatementFacts {
   readonly names: readonly ObjectName[]
-  /** The statement and the statements inside of it: an EXPLAIN ANALYZE or a PREPARE holds another one. */
+  /** The statement and any nested in it, as in EXPLAIN ANALYZE or PREPARE. */
   readonly statements: readonly StatementNode[]
 }
 
-/** A statement with its facts; `facts` is undefined where the grammar does not accept the statement. */
+/** A statement with its facts. `facts` is undefined if the statement does not parse. */
 export interface ParsedStatement {
   readonly tokens: readonly Token[]
   readonly facts: StatementFacts | undefined
@@ -21,7 +21,10 @@ export interface ParsedStatement {
 
 const SHAPES_KEPT = 4_000
 
-/** Statements that differ only in strings and numbers are parsed once: a client sends the same shapes all the time. */
+/**
+ * Parses statements, with a cache that ignores string and number literals, because clients keep
+ * sending the same shapes.
+ */
 export class StatementReader {
   private readonly known = new Map<string, StatementFacts | null>()
 
@@ -69,7 +72,7 @@ export function statementKinds({ bodies, ruleNumber, ruleNames }: Grammar): read
   })
 }
 
-/** No word has the shape of a string or a number. */
+/** Masks literals for the cache key. The masks cannot collide with a word. */
 function shapeOf({ kind, text }: Token): string {
   if (kind === 'string') return "''"
   return kind === 'number' ? '0' : text

@@ -10,7 +10,10 @@ export interface Grammar {
   readonly ruleNumber: ReadonlyMap<string, number>
 }
 
-/** Reads a grammar in DuckDB's notation; undefined for any other text. This takes about 30 ms, so keep the result. */
+/**
+ * Parses a grammar in DuckDB's notation, or returns undefined. This takes about 30 ms, so cache the
+ * result.
+ */
 export function readGrammar(text: string): Grammar | undefined {
   const rules = readRules(text)
   if (!rules) return undefined
@@ -26,7 +29,10 @@ export function readGrammar(text: string): Grammar | undefined {
   return grammar
 }
 
-/** Parts with the same beginnings share one set, because most have those of another one. */
+/**
+ * Computes the FIRST set of each grammar part. Most parts have the same set as another, so sets are
+ * shared.
+ */
 class Beginnings {
   private readonly seen = new Set<GrammarPart>()
   private readonly anything: TerminalSet
@@ -55,14 +61,14 @@ class Beginnings {
       return
     }
     if (part.kind === 'rule') part.number = ruleNumber.get(part.text) ?? -1
-    // So it is found by a rule that begins with itself, which then rules out no token.
+    // A left-recursive rule sees this placeholder, and so excludes no token.
     part.starts = this.anything
     const first = this.firstIn(part)
     part.isOptional = mayBeEmpty(part, first)
     part.starts = this.union(first)
   }
 
-  /** The inner parts that this part can begin with, settled. */
+  /** Returns the inner parts that this part can start with, after computing their FIRST sets. */
   private firstIn(part: GrammarPart): readonly GrammarPart[] {
     const first: GrammarPart[] = []
     const inner = part.kind === 'rule' ? [this.grammar.bodies[part.number]] : part.items

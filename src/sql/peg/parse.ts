@@ -24,7 +24,10 @@ export interface SyntaxTree {
 /** The deepest nesting of rules that is parsed. Deeper texts are rejected, because they could overflow the stack. */
 const DEPTH_MAX = 1_200
 
-/** Undefined where the grammar does not accept all of it. With `rules`, the tree has only nodes of these rules. */
+/**
+ * Parses a text, or returns undefined if the grammar rejects any of it. With `rules`, the tree
+ * keeps only nodes of those rules.
+ */
 export function parseText(
   sql: string,
   grammar: Grammar,
@@ -45,12 +48,15 @@ export function parseText(
   return statements.length === 0 ? undefined : { sql, tokens, statements }
 }
 
-/** There are very many, and hardly any of them is needed. */
+/**
+ * Only results that took at least this many match attempts are memoized. Cheaper ones are numerous
+ * and rarely reused.
+ */
 const KEPT_FROM_ATTEMPTS = 24
 
 interface Known {
   readonly node: SyntaxNode | null
-  /** The last token that the result depends on, or one behind it. */
+  /** The index of the last token that the result depends on, or a later one. */
   readonly reached: number
 }
 
@@ -59,13 +65,13 @@ function moved({ kind, rule, start, end, children }: SyntaxNode, by: number): Sy
   return { kind, rule, start: start + by, end: end + by, children: below }
 }
 
-/** A packrat parser: the result of a rule at a position is kept, so that it is computed once. */
+/** A packrat parser, which memoizes the result of a rule at a position. */
 class Parser {
   private readonly terminals: Int32Array
   private readonly known = new Map<number, Known>()
   private depth = 0
   private attempts = 0
-  /** The last token that was looked at. */
+  /** The index of the furthest token examined. */
   private reached = 0
 
   constructor(
@@ -108,7 +114,7 @@ class Parser {
     return node
   }
 
-  /** Returns the index after the match, or -1 where there is none. The nodes of the match are added to `into`. */
+  /** Returns the index after the match, or -1 if there is no match. Adds the matched nodes to `into`. */
   private match(part: GrammarPart, at: number, into: SyntaxNode[]): number {
     this.attempts += 1
     if (!this.canBegin(part, at)) return -1
@@ -197,7 +203,10 @@ class Parser {
     return end
   }
 
-  /** Items with the same kinds of tokens have the same trees, so most rows of a long INSERT need no parsing. */
+  /**
+   * Parses a list item, and copies its tree for following items with the same token kinds. Most
+   * rows of a long INSERT then need no parsing.
+   */
   private itemsAlike(item: GrammarPart, start: number, into: SyntaxNode[]): number {
     const [count, reachedBefore] = [into.length, this.reached]
     this.reached = start
@@ -228,7 +237,7 @@ class Parser {
     return end
   }
 
-  /** Adds a node, or in an outline what is left below it. */
+  /** Adds a node, or only its children if `rules` excludes it. */
   private add(node: SyntaxNode, into: SyntaxNode[]): void {
     if (!this.rules || this.rules.has(node.rule)) into.push(node)
     else for (const child of node.children) into.push(child)

@@ -1,14 +1,17 @@
 import type { TerminalSet } from './terminal-set.js'
 
-/** `list` is `item (',' item)* ','?`; `never` is a pattern of characters, which a whole token has (vocabulary.ts). */
+/**
+ * One element of a grammar rule. `list` is `item (',' item)* ','?`. `never` replaces a character
+ * pattern, because such rules match whole tokens instead (vocabulary.ts).
+ */
 export interface GrammarPart {
   readonly kind: 'token' | 'rule' | 'sequence' | 'choice' | 'optional' | 'repeat' | 'list' | 'never'
   /** The text of a token, or the name of a rule. */
   readonly text: string
   readonly items: readonly GrammarPart[]
-  /** For `rule`: the number of the rule. For `repeat`: the least number of repetitions. */
+  /** For `rule`, the rule's index. For `repeat`, the minimum number of repetitions. */
   number: number
-  /** All tokens where it may match nothing. */
+  /** The FIRST set: the tokens that this part can start with. All tokens if it can match nothing. */
   starts: TerminalSet
   isOptional: boolean
 }
@@ -17,7 +20,7 @@ export type GrammarRules = ReadonlyMap<string, GrammarPart>
 
 const NOTHING = new Int32Array(0)
 
-/** A part as its text says it. What it can begin with is found out when all rules are known. */
+/** Creates a part. Its FIRST set is computed later, once all rules are known. */
 export function partOf(
   kind: GrammarPart['kind'],
   items: readonly GrammarPart[] = [],

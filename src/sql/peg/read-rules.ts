@@ -3,7 +3,7 @@ import { type GrammarPart, type GrammarRules, partOf } from './part.js'
 
 const KINDS = ['name', 'arrow', 'literal', 'class', 'mark'] as const
 
-/** White space and comments, and a group for each kind of token. */
+/** Matches whitespace or a comment, or one token, with a capture group per token kind. */
 const TOKEN = new RegExp(
   [
     /\s+|#[^\n]*/,
@@ -48,7 +48,10 @@ function grammarTokens(text: string): readonly GrammarToken[] | undefined {
   return tokens
 }
 
-/** Finds the body of each rule. Definitions of macros, `List(D) <- ...`, are skipped; `RuleReader` knows them. */
+/**
+ * Finds the body of each rule. Macro definitions such as `List(D) <- ...` are skipped, because
+ * `RuleReader` has them built in.
+ */
 function* definitions(tokens: readonly GrammarToken[]) {
   const arrows = tokens.flatMap(({ kind }, index) => (kind === 'arrow' ? [index] : []))
   for (const [index, arrow] of arrows.entries()) {

@@ -1,7 +1,7 @@
 import { type Grammar, readGrammar } from './grammar.js'
 import { parseText } from './parse.js'
 
-/** The least number of rules of a usable grammar. DuckDB's has far more. */
+/** The minimum number of rules in a usable grammar. DuckDB's has far more. */
 const RULES_MIN = 500
 
 /** Statements that every usable grammar must accept. */

@@ -2,7 +2,7 @@ import type { Token } from '../lexer.js'
 import type { GrammarPart, GrammarRules } from './part.js'
 import { setOf, type TerminalSet, type Terminals } from './terminal-set.js'
 
-/** The tokens that are no literals of the grammar. They are the first terminals, in this order. */
+/** The classes of tokens that are not grammar literals. They are the first terminals, in this order. */
 const CLASSES = ['word', 'quoted', 'string', 'number', 'parameter', 'operator', 'other'] as const
 type TokenClass = (typeof CLASSES)[number]
 
@@ -52,7 +52,10 @@ function literalsIn(part: GrammarPart | undefined): readonly string[] {
   return [...texts, ...part.items.flatMap(literalsIn)]
 }
 
-/** The names of functions and types can be words that other names cannot, and a name after a dot any word. */
+/**
+ * Builds the terminal sets of single-token rules. Function and type names may be keywords that
+ * other names may not, and a name after a dot may be any word.
+ */
 function tokenRules(rules: GrammarRules, vocabulary: Terminals): ReadonlyMap<string, TerminalSet> {
   const words = (...names: readonly string[]) =>
     new Set(names.flatMap((name) => literalsIn(rules.get(name))))
@@ -60,7 +63,7 @@ function tokenRules(rules: GrammarRules, vocabulary: Terminals): ReadonlyMap<str
   const joining = words('FuncNameKeyword', 'TypeNameKeyword')
   const reserved = words('ReservedKeyword')
   const keywords = [...vocabulary.numberOf.keys()].filter((text) => /^[A-Z_]+$/.test(text))
-  // All quoted names, all words that are no keywords, and the keywords that pass the test.
+  // All quoted names, all non-keyword words, and the keywords that pass the test.
   const namesThat = (passes: (word: string) => boolean, ...more: readonly string[]) =>
     setOf(vocabulary, ['<word>', '<quoted>', ...more, ...keywords.filter(passes)])
   const isName = (word: string) =>
