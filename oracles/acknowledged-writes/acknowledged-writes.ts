@@ -36,7 +36,7 @@ export const acknowledgedWrites = defineOracle({
       return unproved('the endpoint has acknowledged no write')
     if (reads('all rows').length === 0) return unproved('nobody could read the rows afterwards')
     const [whole, right] = [wholeReads(asked), rightRows(writes)]
-    // What is there at the end says most about the cause, so it comes first.
+    // Check the final contents first, because they say the most about the cause.
     const found =
       firstOf(whole, (read) => wrongRow(read, right)) ??
       wrongTotal(writes, reads('all counters')) ??
@@ -77,7 +77,7 @@ function rulesOf(concurrent: Concurrent | undefined, { reads, followers }: Profi
   const lagging = new Set(reads === 'local' ? elsewhere.map(({ name }) => name) : [])
   return {
     mayLag: (session: string) => lagging.has(session),
-    // A standby of PostgreSQL may show a commit before its primary does.
+    // A PostgreSQL standby may show a commit before its primary does.
     isOneOrder: reads === 'linearizable' && followers !== 'read-only',
   }
 }

@@ -7,10 +7,13 @@ import {
 } from '../../src/building-blocks.js'
 import { wrong } from './wrong.js'
 
-/** What may be in a row after all writes: one value, or several after a write without an answer. Null is no row. */
+/**
+ * A row's allowed values after all writes: one, or several after an unanswered write. Null means
+ * that the row is absent.
+ */
 interface RightRow {
   readonly values: readonly (string | null)[]
-  /** The last write that changed it or tried to. */
+  /** The last write that changed the row or tried to. */
   readonly by: AnsweredWrite
   /** The updates and deletes of this row that the server rejected. */
   readonly rejected: readonly RejectedChange[]
@@ -24,7 +27,10 @@ interface RejectedChange {
 
 export type RightRows = ReadonlyMap<string, RightRow>
 
-/** Does all writes again. Each row is written by one session only, so their order among sessions does not matter. */
+/**
+ * Replays all writes to compute the expected rows. Only one session writes each row, so the order
+ * between sessions does not matter.
+ */
 export function rightRows(writes: readonly AnsweredWrite[]): RightRows {
   const rows = new Map<string, RightRow>()
   for (const by of writes) {
@@ -102,7 +108,7 @@ function wrongValue({ key, value, session }: FoundValue, row: RightRow): Mismatc
   const { values } = row
   const by = findRejectedCause(value, row) ?? row.by
   const [right = null] = values
-  // Updates add to a value, so it is too large after one that was done twice.
+  // Updates add to a value, so applying one twice makes the value too large.
   const isTwice = value !== null && right !== null && Number(value) > Number(right)
   const [kind, code, what] =
     by.end === 'refused'

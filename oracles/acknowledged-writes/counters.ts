@@ -1,13 +1,13 @@
 import type { AnsweredWrite, AskedStatement, Mismatch } from '../../src/building-blocks.js'
 import { wrong } from './wrong.js'
 
-/** A write that added 1 to a counter, and the number that it was given. */
+/** A write that incremented a counter, and the value that it returned. */
 interface Count {
   readonly number: number
   readonly write: AnsweredWrite
 }
 
-/** The writes to each counter that were done or may have been. */
+/** Groups the writes that were or may have been applied by their counter. */
 function byCounter(
   writes: readonly AnsweredWrite[],
 ): ReadonlyMap<string, readonly AnsweredWrite[]> {
@@ -21,7 +21,10 @@ function byCounter(
   return counters
 }
 
-/** All sessions add 1 to the same numbers and are given the result, which shows the order of the writes. */
+/**
+ * Checks the order of writes. All sessions increment the same counters and get back the new value,
+ * which reveals that order.
+ */
 export function wrongOrder(writes: readonly AnsweredWrite[]): Mismatch | undefined {
   for (const [counter, own] of byCounter(writes)) {
     const found = wrongOrderOf(counter, own)
@@ -48,7 +51,7 @@ function wrongOrderOf(counter: string, writes: readonly AnsweredWrite[]): Mismat
       return number === undefined ? [] : [{ number, write }]
     })
     .sort((a, b) => b.number - a.number)
-  // From the last to the first: the earliest answer among the later numbers.
+  // Walk from the highest value down, tracking the earliest response among the higher values.
   let earliest: Count | undefined
   for (const [at, one] of counts.entries()) {
     const next = counts[at - 1]
@@ -85,7 +88,7 @@ function numberIn({ outcome, end }: AnsweredWrite): number | undefined {
   return Number(outcome.rows[0]?.[0] ?? Number.NaN)
 }
 
-/** At the end a counter has been added to by each acknowledged write, and perhaps by those without an answer. */
+/** A counter's final value must include every acknowledged write, and may include the unanswered ones. */
 function wrongTotalOf(
   counter: string,
   writes: readonly AnsweredWrite[],

@@ -7,7 +7,7 @@ import {
 } from '../../src/building-blocks.js'
 import { wrong } from './wrong.js'
 
-/** Whether a write has an answer that belongs to another one: its count, its rows, or its error. */
+/** Detects a write that got a different write's count, rows or error. */
 export function wrongAnswer(write: AnsweredWrite): Mismatch | undefined {
   const { session, expected, outcome, end } = write
   if (outcome?.kind === 'violation') {
@@ -38,11 +38,12 @@ export function wrongAnswer(write: AnsweredWrite): Mismatch | undefined {
       { right: 'the write is done', found, write },
     )
   }
-  // The rows of another write come with its count, which differs only by chance.
+  // Check rows first: a swapped response has both wrong rows and a swapped count, but the counts
+  // may be equal by chance.
   return wrongRows(write) ?? wrongCount(write)
 }
 
-/** The number of changed rows that the endpoint has told; undefined where it tells none. */
+/** Returns the affected-row count that the endpoint reported, if any. */
 function countTold({ outcome }: AnsweredWrite): number | undefined {
   if (outcome?.kind === 'rows') return outcome.count ?? outcome.rows.length
   return outcome?.kind === 'done' ? outcome.affected : undefined
@@ -77,7 +78,7 @@ function wrongRows(write: AnsweredWrite): Mismatch | undefined {
   return wrong('value', { code, summary }, { right: textOf(right), found, write })
 }
 
-/** RETURNING has no order. */
+/** Sorts the rows, because RETURNING has no defined order. */
 function textOf(rows: readonly Row[]): string {
   return rows.map(describeRow).sort().join('\n')
 }

@@ -10,13 +10,16 @@ import {
 import { wrong } from './wrong.js'
 
 export interface ReadRules {
-  /** Whether this session may see an older state than the newest acknowledged one. */
+  /** Whether this session may see a state older than the newest acknowledged one. */
   readonly mayLag: (session: string) => boolean
-  /** Whether what one session has seen must be seen by every read that begins later, on any node. */
+  /** Whether anything that one session has seen must be visible to every later read, on any node. */
   readonly isOneOrder: boolean
 }
 
-/** A read must show every session's rows after one of its writes, and none older than acknowledged or read before. */
+/**
+ * A read must show each session's rows as they were after one of its writes, and no older than any
+ * state already acknowledged or read.
+ */
 export function wrongRead(
   reads: readonly AskedStatement[],
   writes: readonly AnsweredWrite[],
@@ -48,7 +51,7 @@ function sumsIn([, count, total]: Row): Sums {
   return { count: Number(count), total: Number(total) }
 }
 
-/** How many states come first for which this is true. */
+/** Counts the leading states that satisfy the predicate, by binary search. */
 function countUntil(
   { states }: SessionStates,
   isBefore: (state: SessionStates['states'][number]) => boolean,
@@ -81,7 +84,7 @@ class SeenStates {
     else this.all.set(key, [one])
   }
 
-  /** The newest state that a read has shown which was over when this one began. */
+  /** Returns the newest state seen by a read that finished before this one began. */
   before(read: AskedStatement, writer: string): number {
     const own = this.all.get(this.keyOf(read, writer)) ?? []
     return own.findLast(({ completedNs }) => completedNs < read.invokedNs)?.at ?? 0

@@ -1,6 +1,6 @@
 import type { AnsweredWrite } from '../../src/building-blocks.js'
 
-/** The number of rows of one session and the sum of their values, or by how much a write changes both. */
+/** The count and value total of one session's rows, or the change that a write makes to both. */
 export interface Sums {
   readonly count: number
   readonly total: number
@@ -10,12 +10,15 @@ export const NO_ROWS: Sums = { count: 0, total: 0 }
 
 /** The rows of one session after one of its acknowledged writes. */
 interface SessionState extends Sums {
-  /** When the write was sent and answered that led to it; 0 for the state without any row. */
+  /**
+   * When the write that produced this state was sent and answered. Both are 0 for the initial empty
+   * state.
+   */
   readonly invokedNs: bigint
   readonly completedNs: bigint
 }
 
-/** What a write without an answer changes, if it was done. */
+/** The change that an unanswered write makes if it was applied. */
 interface PossibleChange extends Sums {
   readonly invokedNs: bigint
 }
@@ -25,10 +28,13 @@ export interface SessionStates {
   readonly possible: readonly PossibleChange[]
 }
 
-/** With more writes without an answer, nearly any sums would be right. */
+/** With more unanswered writes than this, almost any sums would be valid. */
 const POSSIBLE_MAX = 8
 
-/** Whether a read that ended then may show these sums in a state. Undefined where nobody can tell. */
+/**
+ * Returns a predicate for the states in which a read that ended at `completedNs` could show these
+ * sums. Returns undefined if too many writes are unanswered to tell.
+ */
 export function mayShow(
   { possible }: SessionStates,
   { count, total }: Sums,

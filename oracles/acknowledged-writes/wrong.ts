@@ -11,7 +11,7 @@ interface BothSides {
   readonly write?: AnsweredWrite
 }
 
-/** A mismatch of a write. `right` says what had to be, `found` what the endpoint answered. */
+/** Builds a mismatch for a write. `right` is the expected result and `found` the actual one. */
 export function wrong(
   mismatch: Mismatch['mismatch'],
   described: Described,

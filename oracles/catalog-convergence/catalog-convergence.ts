@@ -9,10 +9,10 @@ import {
 } from '../../src/building-blocks.js'
 import { type PlaceChange, placeChanges, possibleEnds } from './places.js'
 
-/** What clients ask when they list the databases of all sessions. */
+/** The label of the query with which clients list all sessions' databases. */
 const LIST = 'places'
 
-/** The most names of a list that a finding shows. */
+/** The maximum number of names shown in a finding. */
 const SHOWN_MAX = 5
 
 export const catalogConvergence = defineOracle({
@@ -45,7 +45,7 @@ function listOf({ session, outcomes }: AskedStatement): readonly [string, Set<st
   return [[session, new Set(last.rows.map(([name]) => name ?? 'NULL'))]]
 }
 
-/** A session works in a database that was attached for it, and the endpoint says that there is none. */
+/** Detects the endpoint reporting a database as missing after it acknowledged attaching it. */
 function goneAtOnce(events: readonly ClientEvent[]): Mismatch | undefined {
   const there = new Map<string, boolean>()
   for (const event of events) {
@@ -67,7 +67,7 @@ function goneAtOnce(events: readonly ClientEvent[]): Mismatch | undefined {
   return undefined
 }
 
-/** A node lists a database that no statement explains, or lacks one that must be there. */
+/** Detects a node that lists a database that should not exist, or omits one that should. */
 function unexplained(lists: Lists, changes: readonly PlaceChange[]): Mismatch | undefined {
   const byName = changesByName(changes)
   for (const [session, list] of lists) {
@@ -101,7 +101,7 @@ function changesByName(changes: readonly PlaceChange[]): ReadonlyMap<string, Pla
   return byName
 }
 
-/** Two nodes still list different databases at the end. */
+/** Detects two nodes that still list different databases at the end. */
 function apart(lists: Lists): Mismatch | undefined {
   const [first, ...others] = [...lists]
   if (!first) return undefined

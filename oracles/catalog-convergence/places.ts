@@ -1,13 +1,13 @@
 import { type ClientEvent, isSuccess, latestOf } from '../../src/building-blocks.js'
 
-/** A statement that makes or drops a database, or a schema where there is no ATTACH. */
+/** A statement that creates or drops a database, or a schema if the endpoint has no ATTACH. */
 export interface PlaceChange {
   readonly name: string
   readonly makes: boolean
   readonly session: string
   readonly invokedNs: bigint
   readonly completedNs: bigint
-  /** `unknown`: it was not answered, so it may have been done, and may still be. */
+  /** `unknown`: the statement was not answered, so it may have been applied or may still be. */
   readonly end: 'done' | 'unknown'
 }
 
@@ -26,12 +26,18 @@ export function placeChanges(events: readonly ClientEvent[]): readonly PlaceChan
   })
 }
 
-/** 08007 and 40003: the endpoint itself does not know, as when its leader has ended before the answer. */
+/**
+ * With 08007 and 40003 the endpoint itself does not know the outcome, for example because its
+ * leader died before responding.
+ */
 function mayBeDone({ sqlstate }: { readonly sqlstate?: string }): boolean {
   return sqlstate === '08007' || sqlstate === '40003'
 }
 
-/** Whether a place may be there, and may be missing: the last change is any that was not over when another one began. */
+/**
+ * Returns the possible final states of a database: true if it exists, false if not. Any change that
+ * had not finished when the last one began may have taken effect last.
+ */
 export function possibleEnds(changes: readonly PlaceChange[]): ReadonlySet<boolean> {
   const done = changes.filter(({ end }) => end === 'done')
   const lastBeganNs = latestOf(done.map(({ invokedNs }) => invokedNs))

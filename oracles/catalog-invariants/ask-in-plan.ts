@@ -26,7 +26,10 @@ interface Placed {
   readonly sql: string
 }
 
-/** The plan up to the violation, and the check as its last step: whoever runs it sees the rows. The likeliest is first. */
+/**
+ * Returns plans that end with the failed check as a step, so that anyone who runs them sees the
+ * violating rows. The most promising plan comes first.
+ */
 export function askInPlan({ plan, subject }: Evidence, shown: InvariantFailure): readonly Plan[] {
   if (asksByItself(plan)) return []
   const records = (subject.checks ?? []).filter(({ check }) => check.oracle === ORACLE)
@@ -51,7 +54,8 @@ function questionsOf(
   const { invariant: rule, after, session } = violation
   const catalog = catalogAt(plan, violation)
   if (!wantsNoRows(of(rule))) return versionsTwice(records, violation, catalog)
-  // A plan from which a commit was left out breaks the rule by itself from there on, so the unchecked commits before it are tried.
+  // Removing a commit can make a plan violate the rule by itself from that point on, so also try
+  // the earlier unchecked commits.
   const checked = records.findLast(({ check }) => check.after < after)?.check.after ?? -1
   const earlier = checkpointsOf(plan).between.filter(
     (one) => one.after > checked && one.after < after && one.catalog.prefix === catalog.prefix,
@@ -75,7 +79,7 @@ function says(rule: string): readonly string[] {
   return [`${holds}: ${expected}`, ...(why === '' ? [] : [`else ${why}`])]
 }
 
-/** The check of one invariant, over more and more inlined tables. */
+/** Returns the queries that check one invariant, over progressively more inlined tables. */
 function ruleQueries(
   { invariant: rule, detail }: InvariantViolation,
   catalog: CatalogSoFar,
@@ -95,7 +99,10 @@ function catalogAt(plan: Plan, { after, about }: InvariantViolation): CatalogSoF
   return found ?? { ...UNKNOWN, prefix: about }
 }
 
-/** Asks where the first answer was given, and where a later one differed, over more and more inlined tables. */
+/**
+ * Queries a version twice: at the step where it was first read, and where a later read differed.
+ * Covers progressively more inlined tables.
+ */
 function versionsTwice(
   records: readonly CheckRecord[],
   { invariant: rule, about, snapshot, after, session, detail }: InvariantViolation,

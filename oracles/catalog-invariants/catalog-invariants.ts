@@ -73,7 +73,10 @@ function ignoredOnBoth(one: InvariantViolation): Ignored {
   return { what: `${one.invariant}, which does not hold`, because }
 }
 
-/** The first invariant that only the subject violates, or else a table that only the subject lacks. */
+/**
+ * Returns the first invariant that only the subject violates, or else a table that only the subject
+ * lacks.
+ */
 function shownBy(evidence: Evidence, sides: CheckResultsOfSides): InvariantFailure | undefined {
   const [violation] = ownOf(evidence, sides)
   if (violation) return { kind: 'violation', violation }
@@ -87,10 +90,11 @@ function ownOf(
 ): readonly InvariantViolation[] {
   const known = new Set(hard(reference).map(keyOf))
   const asked = hard(reference).filter(({ after }) => questionAt(plan, after) !== undefined)
-  // If the reference violates the invariant of a plan with its own check, the plan's own statements are the cause.
+  // If the reference also fails a check embedded in the plan, the plan's own statements are the cause.
   const unsound = new Set(asked.map(({ after }) => after))
   const found = hard(subject).filter((one) => !known.has(keyOf(one)) && !unsound.has(one.after))
-  // Without answers from the reference, violations that the client is known to cause prove nothing against the subject.
+  // Without results from the reference, violations that the client is known to cause are not
+  // evidence against the subject.
   return reference.answered > 0 ? found : found.filter((one) => byClient(one) === undefined)
 }
 
@@ -102,7 +106,10 @@ function keyOf({ invariant, snapshot, detail, about }: InvariantViolation): stri
   return JSON.stringify([invariant, snapshot, detail, about])
 }
 
-/** The first check that the reference answers and the subject refuses because a table does not exist. */
+/**
+ * Returns the first check that succeeds on the reference but fails on the subject because a table
+ * does not exist.
+ */
 function missingOnSubject({ plan, reference, subject }: Evidence): CheckRecord | undefined {
   const answered = new Set(
     recordsOf(plan, reference).flatMap((record) =>
@@ -120,7 +127,10 @@ function placeOf({ check: { oracle, after, about, label } }: CheckRecord): strin
   return JSON.stringify([oracle, after, about, label])
 }
 
-/** The client's change is incomplete after a step that failed on the subject only, and the violation may follow from that. */
+/**
+ * Returns an earlier step that failed only on the subject. It leaves the client's change
+ * incomplete, which may explain the violation.
+ */
 function partedBefore(
   { plan, reference, subject }: Evidence,
   shown: InvariantFailure,
@@ -138,7 +148,10 @@ function hasFailed(outcomes: Evidence['subject']['records'][number]['outcomes'])
   return outcomes.some(({ kind }) => kind === 'error')
 }
 
-/** Lists the checks that were not sent or not answered, and the violations that are reported but are no finding. */
+/**
+ * Lists the checks that were skipped or unanswered, and the violations that are reported without
+ * being findings.
+ */
 function leftOut({ plan, subject }: Evidence, judged: CheckResults): readonly Ignored[] {
   if (asksByItself(plan)) return [BY_ITSELF]
   const { between, atEnd } = checkpointsOf(plan)

@@ -2,9 +2,9 @@ import type { DuckLakeVersion, Plan, Statement, Step } from '../../src/building-
 import { type MetadataStatement, metadataStatements, type QualifiedTable } from './statements.js'
 
 export interface CatalogSoFar {
-  /** The text before the names of its tables, including the last dot. */
+  /** The qualifier of the catalog's table names, including the final dot. */
   readonly prefix: string
-  /** The specification that it follows, as far as the plan shows it. */
+  /** The DuckLake specification version, as far as the plan reveals it. */
   readonly spec: DuckLakeVersion
   /** The tables in which DuckLake keeps rows of lake tables, or deleted row positions of their data files. */
   readonly inlined: readonly string[]
@@ -18,7 +18,7 @@ export interface CatalogCheckpoint {
   readonly after: number
   readonly session: string
   readonly catalog: CatalogSoFar
-  /** The metadata tables written since the previous checkpoint, without `ducklake_`. */
+  /** The metadata tables written since the previous checkpoint, without the `ducklake_` prefix. */
   readonly written: ReadonlySet<string>
 }
 
@@ -29,7 +29,7 @@ interface CatalogCheckpoints {
 
 interface Open {
   isTransaction: boolean
-  /** An error inside the transaction was expected, so that none of it can be committed. */
+  /** A statement in the transaction is expected to fail, so none of it can commit. */
   isDoomed: boolean
   readonly changes: MetadataStatement[]
 }
@@ -38,12 +38,16 @@ const PREFIX_LENGTH = 'ducklake_'.length
 const ONLY_IN_1_1 = 'ducklake_view_column_tag'
 const INLINED = /^ducklake_inlined_(?:data_\d+_\d+|delete_\d+)$/
 
-/** Only reads the SQL, so that it works for any plan. A single statement may be part of a larger change, so it is not checked. */
+/**
+ * Finds the steps after which to check a catalog. It only reads the SQL, so it works for any plan.
+ * A lone write may be part of a larger change, so it is not a checkpoint.
+ */
 export function checkpointsOf(plan: Plan): CatalogCheckpoints {
   if (!plan.steps.some(isAboutCatalog)) return { between: [], atEnd: [] }
   const walk = new Walk()
   for (const [index, step] of plan.steps.entries()) walk.step(step, index)
-  // A plan does not contain the SQL of its clients, and a DuckLake client only asks for old snapshots to be expired.
+  // Assume expired snapshots if the plan may hide the DELETE: it lacks the SQL of concurrent
+  // clients, and a DuckLake client only calls a function.
   const mayHave = plan.clients !== undefined || plan.steps.some(asksToExpire)
   const hasExpired = (catalog: CatalogSoFar) => catalog.hasExpired || mayHave
   const atEnd = walk.catalogs().map((one) => ({ ...one, hasExpired: hasExpired(one) }))
@@ -58,12 +62,12 @@ function asksToExpire(step: Step): boolean {
   return step.kind === 'statement' && step.statement.sql.includes('ducklake_expire_snapshots(')
 }
 
-/** One pass over a plan. It is a class because it keeps track of sessions and catalogs. */
+/** Makes one pass over a plan, tracking its sessions and catalogs. */
 class Walk {
   readonly between: CatalogCheckpoint[] = []
   private readonly sessions = new Map<string, Open>()
   private readonly byPrefix = new Map<string, CatalogSoFar>()
-  /** By catalog: the tables that the current step has changed, or has tried to change. */
+  /** The tables that the current step changed or tried to change, by catalog. */
   private ended = new Map<string, Set<string>>()
 
   catalogs(): readonly CatalogSoFar[] {
@@ -122,7 +126,7 @@ class Walk {
     this.ended.set(prefix, written.add(table.slice(PREFIX_LENGTH)))
   }
 
-  /** A table that only specification 1.1 has tells the version of its catalog. */
+  /** Infers the catalog's version from a table that exists only in specification 1.1. */
   private noteSpec({ tables }: MetadataStatement): void {
     for (const { prefix, table } of tables) {
       const catalog = table === ONLY_IN_1_1 ? this.byPrefix.get(prefix) : undefined
@@ -144,7 +148,7 @@ class Walk {
   }
 }
 
-/** After these expected results DuckDB continues its transaction. Clients probe for tables in this way. */
+/** Expected outcomes that do not abort a DuckDB transaction. Clients rely on this to probe for tables. */
 const HARMLESS = new Set(['ok', 'catalog', 'binder', 'parser'])
 
 function dooms({ expect = 'ok' }: Statement): boolean {

@@ -16,8 +16,9 @@ import { relationsOf } from './relations.js'
 import { type QueriedVersions, showsQuery } from './version-contents.js'
 
 /**
- * The invariants of a checkpoint are one statement, so that they see one state of the catalog. Inlined tables and the
- * contents of versions have statements of their own, because these tables may not exist after a failure.
+ * Builds the checks for a plan. A checkpoint's invariants share one statement, so that they see a
+ * single state of the catalog. Inlined tables and version contents get separate statements, because
+ * those tables may not exist after a failure.
  */
 export function checksOf(plan: Plan, checkpointsMax: number): readonly Check[] {
   if (asksByItself(plan)) return []
@@ -29,7 +30,7 @@ export function checksOf(plan: Plan, checkpointsMax: number): readonly Check[] {
   ]
 }
 
-/** Chooses at most `most` checkpoints, evenly spaced, each with the tables written since the one before. */
+/** Picks at most `most` evenly spaced checkpoints, each with the tables written since the previous pick. */
 export function spread(
   all: readonly CatalogCheckpoint[],
   most: number,
@@ -73,7 +74,10 @@ function atTheEnd({ sessions, steps }: Plan, catalog: CatalogSoFar): readonly Ch
   })
 }
 
-/** Sessions on the writer see the same state. Two sessions on followers may be on different nodes. */
+/**
+ * Keeps one session per node. Sessions on the leader see the same state, but two follower sessions
+ * may be on different nodes.
+ */
 function onePerNode(sessions: readonly SessionSpec[]): readonly SessionSpec[] {
   const seen = new Set<NodeChoice>()
   return sessions.filter(({ node }) => {
@@ -115,7 +119,10 @@ function checksIn(
   )
 }
 
-/** Every change of a table's columns adds an inlined table, and DuckDB plans 40 of them in 1 s, but 320 in 45 s. */
+/**
+ * Inlined tables per query. Every column change adds one, and DuckDB plans 40 of them in 1 s but
+ * 320 in 45 s.
+ */
 const INLINED_AT_ONCE = 12
 
 function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
@@ -123,7 +130,10 @@ function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[]
   return Array.from({ length: count }, (_, n) => all.slice(n * size, (n + 1) * size))
 }
 
-/** Between steps only those that these tables may violate, because planning costs an engine more than answering. */
+/**
+ * Selects the invariants that writes to these tables could violate. Only those are checked between
+ * steps, because planning a check costs more than executing it.
+ */
 function affectedBy(
   invariants: readonly Invariant[],
   written: ReadonlySet<string>,

@@ -10,16 +10,16 @@ import {
 
 export const ORACLE = 'catalog-invariants'
 
-/** The rules that compare an answer with an earlier one, so that a single answer cannot show a violation. */
+/** Rules that compare a result with an earlier one, so a single result cannot show a violation. */
 const BETWEEN_ANSWERS: ReadonlySet<string> = new Set(['B1', 'B2'])
 
-/** The check that a step contains for this oracle; undefined for any other step. */
+/** Returns this oracle's check embedded at a step, or undefined for any other step. */
 export function questionAt({ steps }: Plan, stepIndex: number): Question | undefined {
   const step = steps[stepIndex]
   return step && questionOf(step)?.question
 }
 
-/** Whether a plan contains its own check as a step. No other checks are then sent. */
+/** Whether a plan has a check embedded as a step. If so, no other checks are sent. */
 export function asksByItself({ steps }: Plan): boolean {
   return steps.some((step) => questionOf(step) !== undefined)
 }
@@ -36,7 +36,7 @@ function questionOf(
   return statement && question?.oracle === ORACLE ? { question, statement } : undefined
 }
 
-/** The checks of one side: those sent in addition to the plan, and those that are steps of it. */
+/** Lists one side's check results, from both embedded steps and separately sent checks. */
 export function recordsOf(plan: Plan, history: History): readonly CheckRecord[] {
   const asked = plan.steps.flatMap((step, after): readonly CheckRecord[] => {
     const found = questionOf(step)

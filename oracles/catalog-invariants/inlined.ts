@@ -1,7 +1,10 @@
 import type { Invariant } from './invariant.js'
 import { INLINED_DELETES, INLINED_ROWS } from './invariants/inlined.js'
 
-/** Whether a table holds deleted positions of data files, such as `ducklake_inlined_delete_3`, and not rows. */
+/**
+ * Whether a table, such as `ducklake_inlined_delete_3`, holds deleted row positions of data files
+ * rather than rows.
+ */
 export function holdsDeletes(name: string): boolean {
   return name.startsWith('ducklake_inlined_delete_')
 }
@@ -16,7 +19,7 @@ export function invariantsOf(table: string): readonly Invariant[] {
   return all.map((one) => ({ ...one, sql: named(one.sql, table) }))
 }
 
-/** Replaces `{T}` by the name of a table, and `{t}` by the id of its lake table. */
+/** Replaces `{T}` with a table's name and `{t}` with the id of its lake table. */
 export function named(sql: string, table: string): string {
   return sql.replaceAll('{T}', table).replaceAll('{t}', lakeTableOf(table))
 }

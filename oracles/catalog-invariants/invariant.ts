@@ -1,24 +1,31 @@
 import type { DuckLakeVersion } from '../../src/building-blocks.js'
 
-/** `hard`: a catalog that violates it is unsound. `soft`: clients violate it without harm, so it is never a finding. */
+/**
+ * A catalog that violates a `hard` invariant is corrupt. Clients violate `soft` ones harmlessly, so
+ * those are never findings.
+ */
 export interface Invariant {
-  /** Its name in reports: a letter for its subject, and a number. */
+  /** The name in reports: a letter for the topic, and a number. */
   readonly id: string
   readonly severity: 'hard' | 'soft'
-  /** The rule, as a sentence without a full stop. */
+  /** The rule, as a sentence without a final period. */
   readonly says: string
-  /** What goes wrong when it is violated, or why it is soft. A sentence without a full stop. */
+  /** What a violation breaks, or why the invariant is soft. A sentence without a final period. */
   readonly why: string
   /**
-   * Returns a row for every violation, in SQL of DuckDB and PostgreSQL: the snapshot (BIGINT or NULL), and a text that is
-   * the same on both sides. `{M}` is the text before a metadata table's name; `ge_...` are the relations of relations.ts.
+   * A query, valid in both DuckDB and PostgreSQL, that returns one row per violation: the snapshot
+   * (BIGINT or NULL) and a description that is the same on both sides. `{M}` stands for the
+   * metadata tables' qualifier, and `ge_...` are the relations in relations.ts.
    */
   readonly sql: string
-  /** Why the DuckLake client itself violates it. A violation on both sides is then reported as ignored. */
+  /**
+   * Why the DuckLake client itself violates the invariant. If set, a violation on both sides is
+   * reported as ignored.
+   */
   readonly clientBreaks?: string
-  /** The first specification of DuckLake that has what it is about; undefined for 1.0. */
+  /** The first DuckLake specification version to which it applies. Undefined means 1.0. */
   readonly since?: DuckLakeVersion
-  /** It does not hold after snapshots have expired, and is not checked then. */
+  /** The invariant no longer holds once snapshots have expired, so it is skipped then. */
   readonly onlyUnexpired?: true
 }
 

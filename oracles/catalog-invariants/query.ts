@@ -2,7 +2,7 @@ import type { CatalogSoFar } from './catalogs.js'
 import type { Invariant } from './invariant.js'
 import { withRelations } from './relations.js'
 
-/** The most violations that one check returns: nobody reads more. */
+/** The maximum number of violations that one check returns. */
 const ROWS_MAX = 200
 
 export function queryOf(

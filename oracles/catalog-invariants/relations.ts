@@ -17,7 +17,7 @@ function versions(kind: string, table: string, of: { id: string; part?: string; 
   return `SELECT '${kind}', ${id}, ${part}, ${key}, begin_snapshot, end_snapshot FROM {M}ducklake_${table}`
 }
 
-/** The relations over a catalog of this specification, sorted so that each uses only earlier ones. */
+/** Returns the shared subqueries for a specification version, ordered so that each uses only earlier ones. */
 export function relationsOf(spec: DuckLakeVersion): readonly SharedSubquery[] {
   return RELATIONS.map(({ since1_1, ...relation }) =>
     since1_1 && spec !== '1.0' ? { ...relation, sql: since1_1(relation.sql) } : relation,
@@ -25,7 +25,7 @@ export function relationsOf(spec: DuckLakeVersion): readonly SharedSubquery[] {
 }
 
 interface SpecifiedRelation extends SharedSubquery {
-  /** Changes the query for what specification 1.1 adds. */
+  /** Adapts the query to the additions in specification 1.1. */
   readonly since1_1?: (sql: string) => string
 }
 
@@ -107,7 +107,7 @@ FROM {M}ducklake_column
 UNION ALL SELECT concat(i.type, ' macro'), m.schema_id, ${ZERO}, lower(m.macro_name), m.begin_snapshot, m.end_snapshot
 FROM {M}ducklake_macro m JOIN (SELECT macro_id, MIN(type) AS type FROM {M}ducklake_macro_impl GROUP BY macro_id) i
 ON i.macro_id = m.macro_id`,
-    // Schemas of different parents may have the same name.
+    // Schemas with different parents may have the same name.
     since1_1: (sql) => sql.replace(`'schema', ${ZERO}`, "'schema', COALESCE(parent_schema_id, -1)"),
   },
 ]
@@ -117,7 +117,7 @@ const VIEW_COLUMN_TAGS = versions('view column tag', 'view_column_tag', {
   key: "concat(column_name, ' ', key)",
 })
 
-/** `WITH ...` for the relations that a text uses, directly or through others; empty where it uses none. */
+/** Builds the WITH clause for the relations that a query uses. Empty if it uses none. */
 export function withRelations(text: string, spec: DuckLakeVersion): string {
   const used = relationsOf(spec).filter(({ name }) => new RegExp(`\\b${name}\\b`).test(text))
   if (used.length === 0) return ''

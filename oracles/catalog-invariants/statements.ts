@@ -5,7 +5,7 @@ import {
   type Token,
 } from '../../src/building-blocks.js'
 
-/** A metadata table that a statement names. `prefix` is the text before its name, including the last dot. */
+/** A metadata table that a statement names. `prefix` is its qualifier, including the final dot. */
 export interface QualifiedTable {
   readonly prefix: string
   readonly table: string
@@ -14,7 +14,7 @@ export interface QualifiedTable {
 export interface MetadataStatement {
   readonly kind: string
   readonly tables: readonly QualifiedTable[]
-  /** The table that it writes to; undefined if it only reads. */
+  /** The table that the statement writes to. Undefined if it only reads. */
   readonly target: QualifiedTable | undefined
 }
 
@@ -39,7 +39,7 @@ function readStatement(kind: string, tokens: readonly Token[]): MetadataStatemen
   return { kind, tables, target: written?.ref }
 }
 
-/** The table named at a token. A name that is followed by a dot only qualifies a column. */
+/** Returns the table named at a token. A name followed by a dot only qualifies a column. */
 function refAt(tokens: readonly Token[], at: number) {
   const name = nameOf(tokens[at])
   if (name === undefined || !name.startsWith('ducklake_')) return undefined

@@ -2,9 +2,9 @@ import type { CatalogSoFar } from './catalogs.js'
 import { holdsDeletes, named } from './inlined.js'
 import { ROWS } from './invariants/inlined.js'
 
-/** The number of newest versions that are queried at a checkpoint. */
+/** How many of the newest versions are queried at a checkpoint. */
 const NEWEST_MAX = 12
-/** At the end this many of the newest versions are queried, and about as many older ones, evenly spaced. */
+/** The final check queries this many of the newest versions, and about as many evenly spaced older ones. */
 const AT_END_MAX = 32
 /** Each checkpoint also queries one older version. This prime number spreads the choice over all of them. */
 const STRIDE = 7919
@@ -18,8 +18,9 @@ const live = (alias: string) =>
   `${alias}.begin_snapshot <= a.v AND (${alias}.end_snapshot IS NULL OR a.v < ${alias}.end_snapshot)`
 
 /**
- * A row `counters` for each version, and a row `shows` for each of its tables with id, row count and name. The row count is
- * `?` where a data file holds rows of several versions, because only the file itself says which rows are older.
+ * Builds a query that returns a `counters` row for each version, and a `shows` row with the id, row
+ * count and name of each of its tables. The row count is `?` if a data file holds rows of several
+ * versions, because only the file itself says which rows are older.
  */
 export function showsQuery({ prefix, inlined }: CatalogSoFar, moment: QueriedVersions): string {
   const rows = inlined.filter((table) => !holdsDeletes(table))

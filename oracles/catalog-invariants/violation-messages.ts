@@ -11,7 +11,10 @@ import type { Invariant } from './invariant.js'
 import { INVARIANTS } from './invariants/all.js'
 import type { InvariantViolation } from './violations.js'
 
-/** Rules that a single state of a catalog cannot show: they compare the answers to the same question over time. */
+/**
+ * Rules that a single catalog state cannot violate, because they compare the results of the same
+ * query over time.
+ */
 export const BEHAVIOUR: readonly Omit<Invariant, 'sql'>[] = [
   {
     id: 'B1',
@@ -32,7 +35,7 @@ export const BY_ID: ReadonlyMap<string, Omit<Invariant, 'sql'>> = new Map(
   [...INVARIANTS, ...BEHAVIOUR].map((one) => [one.id, one]),
 )
 
-/** The most violating rows that a finding shows. */
+/** The maximum number of violating rows shown in a finding. */
 const SHOWN_MAX = 10
 
 export function broken(

@@ -4,7 +4,7 @@ export interface InvariantViolation {
   readonly invariant: string
   readonly snapshot: string | undefined
   readonly detail: string
-  /** The text before the names of the catalog's tables. */
+  /** The qualifier of the catalog's table names. */
   readonly about: string
   readonly after: number
   readonly session: string
@@ -21,7 +21,7 @@ export interface CheckResults {
   readonly answered: number
 }
 
-/** Reads the answers of one side, and compares what versions show with what they showed before. */
+/** Reads one side's check results, and compares each version's contents with its earlier contents. */
 export function readChecks(checks: readonly CheckRecord[]): CheckResults {
   const records = checks.filter(({ check }) => check.oracle === 'catalog-invariants')
   const direct = records.flatMap((record) =>
@@ -68,7 +68,7 @@ function silence(outcome: Outcome): string {
   }
 }
 
-/** What a version showed of a table. `rows` is `?` where the metadata does not say how many there are. */
+/** A table as one version showed it. `rows` is `?` if the metadata does not give the count. */
 interface Shown {
   readonly rows: string
   readonly name: string
@@ -79,7 +79,10 @@ interface Version {
   readonly tables: Map<string, Shown>
 }
 
-/** What a version shows must never change before it expires. Any node's answer is compared with the first one. */
+/**
+ * A version's contents must never change until it expires. Each result, from any node, is compared
+ * with the first.
+ */
 function changedVersions(records: readonly CheckRecord[]): readonly InvariantViolation[] {
   const first = new Map<string, Version>()
   return records.flatMap((record) => {

@@ -37,7 +37,10 @@ export const commitOrder = defineOracle({
 
 type Run = Evidence & { readonly concurrent: Concurrent }
 
-/** The acknowledgements of single commits come first, then the result of all. The first broken promise decides. */
+/**
+ * Checks the acknowledgments of individual commits first, then their combined result. The first
+ * violation decides the verdict.
+ */
 function judgeRun(run: Run, profile: Profile): Verdict {
   const attempts = run.concurrent.clients.flatMap(attemptsOf)
   const ignored = [...leftOut(run.concurrent), ...(isDoneAgain(run) ? [] : [NOT_DONE_AGAIN])]
@@ -71,7 +74,7 @@ function brokenPromise(
   return undefined
 }
 
-/** Sessions on nodes with local reads may lag behind; all others must see every acknowledged commit. */
+/** Sessions on nodes with local reads may lag. All others must see every acknowledged commit. */
 function stale({ concurrent }: Run, attempts: readonly Attempt[], profile: Profile) {
   if (mayLeaderBeOld(concurrent, profile)) return undefined
   const mayLag = new Set(
@@ -104,7 +107,7 @@ function divergence(run: Run, attempts: readonly Attempt[], profile: Profile): V
   return Number.isFinite(at) ? named(verdict, at, attempts) : verdict
 }
 
-/** The first step of the reads that see the newest state. */
+/** Returns the first step of the final reads, which see the newest state. */
 function closingOf({ concurrent: { positions } }: Run): number {
   const last = positions.reduce<number>((most, position = -1) => Math.max(most, position), -1)
   return positions.indexOf(last)

@@ -11,11 +11,14 @@ interface Pair {
   readonly subject: Rows
 }
 
-/** The columns that name the snapshot with which a row begins, and the one with which it ends. */
+/** The columns that hold the snapshot at which a row begins or ends. */
 const BEGINS = ['begin_snapshot', 'snapshot_id']
 const ENDS = 'end_snapshot'
 
-/** A row names the snapshots that created and ended it. The first of these events that only one side has is the divergence. */
+/**
+ * Each row records the snapshots that created and ended it. Returns the earliest snapshot with such
+ * an event that only one side has.
+ */
 export function firstDivergence(
   evidence: Evidence,
   from: number,
@@ -44,7 +47,10 @@ function readable({ reference, subject }: Pair, types: Profile['types']): Pair {
   }
 }
 
-/** The snapshot with which each data file begins. Rows that describe a file begin with it, too. */
+/**
+ * Maps each data file to the snapshot that created it. Rows that describe a file begin at the same
+ * snapshot.
+ */
 function beginOfFiles(result: Rows): ReadonlyMap<string, number> {
   const [file, begin] = ['data_file_id', 'begin_snapshot'].map((name) => placeOf(result, name))
   const isFiles = placeOf(result, 'footer_size') >= 0 && placeOf(result, 'delete_count') < 0

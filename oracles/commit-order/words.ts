@@ -21,7 +21,7 @@ const KINDS: Readonly<Partial<Record<OrderFault['kind'], readonly [MismatchKind,
     failed: ['stray-commit', 'rejected-write-visible'],
   }
 
-/** Turns a fault of the endpoint into a mismatch. `reference` says what the endpoint had promised. */
+/** Turns an order violation into a mismatch. `reference` states what the endpoint promised. */
 export function faultAsMismatch(fault: OrderFault, told: string): MismatchWording {
   const [summary, promised] = sentences(fault)
   const [mismatch, code] = KINDS[fault.kind] ?? ['order', 'broken-commit-order']

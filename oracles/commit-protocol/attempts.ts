@@ -6,10 +6,10 @@ export interface FailedStep {
   readonly failure: Failure
 }
 
-/** How an attempt to commit ended, according to the answer that its client received. */
+/** How a commit attempt ended, according to the response that its client received. */
 export type CommitAttemptEnd =
   | { readonly kind: 'committed'; readonly stepIndex: number }
-  /** An error of a statement in the transaction, or of COMMIT. */
+  /** The COMMIT or an earlier statement in the transaction failed. */
   | ({ readonly kind: 'refused' } & FailedStep)
   | { readonly kind: 'rolled-back'; readonly stepIndex: number }
   /** The commit may or may not have happened. */
@@ -28,7 +28,7 @@ export interface LatestRead {
   /** Undefined if the result does not have exactly one row. */
   readonly id: bigint | undefined
   readonly rowCount: number
-  /** The step at which its transaction began, or its own step outside of a transaction. */
+  /** The step at which its transaction began, or its own step if it ran outside a transaction. */
   readonly beganAt: number
   /** Whether its transaction reads one fixed state of the catalog. */
   readonly isRepeatable: boolean
@@ -43,7 +43,7 @@ export interface HollowCommit {
   readonly tag: string | undefined
 }
 
-/** A query, inside of a transaction, that tests whether a table exists and fails because it does not. */
+/** A query in a transaction that probed for a table and failed because the table does not exist. */
 export interface FailedProbe {
   readonly stepIndex: number
   readonly failure: Failure

@@ -27,7 +27,10 @@ export const commitProtocol = defineOracle({
   judge: (evidence, profile) => judgeProtocol(evidence, profile),
 })
 
-/** Others may see a commit of a concurrent client before it is acknowledged, so reads are then compared by session. */
+/**
+ * With concurrent clients, others may see a commit before it is acknowledged, so reads are compared
+ * only within each session.
+ */
 function judgeProtocol(evidence: Evidence, profile: Profile): Verdict {
   const protocol = protocolOf(evidence, profile)
   const { concurrent } = evidence
@@ -47,7 +50,7 @@ function agreeIfChecked({ attempts, skippedCount }: CommitProtocolTrace): Verdic
   return { kind: 'inconclusive', because, ignored: [] }
 }
 
-/** A warning of the endpoint about its own commits breaks no promise yet, so it is reported as ignored. */
+/** A warning that a commit may be lost is not yet a violation, so it is reported as ignored. */
 function withRisks(verdict: Verdict, { atRisk }: CommitProtocolTrace): Verdict {
   const told = atRisk.map(({ warning }) => ({
     what: `a COMMIT that was acknowledged with a warning (${warning.sqlstate}: ${warning.message})`,
@@ -74,7 +77,10 @@ function inOrder(found: readonly Mismatch[]): readonly Mismatch[] {
   return [...found].sort((a, b) => (a.stepIndex ?? 0) - (b.stepIndex ?? 0))
 }
 
-/** Sorted by when they were answered. Of two clients this only says who was answered first. */
+/**
+ * Flattens the clients' statements in response order. Between two clients, that order says only who
+ * got a response first.
+ */
 function asAnswered(
   { plan, clients }: Concurrent,
   { target }: History,

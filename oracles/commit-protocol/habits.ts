@@ -1,7 +1,10 @@
 import { describeOutcome, type Mismatch, type Profile } from '../../src/building-blocks.js'
 import type { CommitProtocolTrace } from './attempts.js'
 
-/** Checks what else a DuckLake client relies on: how failed transactions end, probes for tables, and COPY. */
+/**
+ * Checks the other behavior that a DuckLake client relies on: how failed transactions end, probes
+ * for tables, and COPY.
+ */
 export function habitsOf(protocol: CommitProtocolTrace, profile: Profile): readonly Mismatch[] {
   return [...hollowCommits(protocol), ...probes(protocol, profile), ...copies(protocol)]
 }
@@ -21,7 +24,10 @@ function hollowCommits({ hollow }: CommitProtocolTrace): readonly Mismatch[] {
   }))
 }
 
-/** After a failed probe DuckDB keeps the transaction open, and PostgreSQL aborts it. The profile says what is right. */
+/**
+ * After a failed probe, DuckDB keeps the transaction open while PostgreSQL aborts it. The profile
+ * says which is expected.
+ */
 function probes(
   { probes: failed }: CommitProtocolTrace,
   { statusAfterError }: Profile,

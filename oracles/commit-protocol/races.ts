@@ -46,7 +46,7 @@ function told({ session, end }: CommitAttempt): string {
   return `session ${session}, step ${end.stepIndex + 1}: COMMIT succeeds`
 }
 
-/** All of several concurrent attempts were refused, each as if another one had won. */
+/** Detects a race in which every attempt was rejected as if a different one had won. */
 function noWinner(group: readonly CommitAttempt[]): readonly Mismatch[] {
   const refused = group.filter(isRefusedInRace)
   const last = refused.at(-1)
@@ -104,14 +104,20 @@ function hasWord({ failure }: FailedStep): boolean {
   return RETRY_WORDS.some((word) => text.includes(word))
 }
 
-/** DuckDB's words for a race against an ALTER. A client that loses it does not retry, which is no fault of the endpoint. */
+/**
+ * DuckDB's message for a race lost to an ALTER. The client does not retry then, which is not the
+ * endpoint's fault.
+ */
 const LOST_TO_ALTER = /another transaction has altered this table/
 
 function isRaceState({ failure }: FailedStep): boolean {
   return RACE_SQLSTATES.has(failure.sqlstate)
 }
 
-/** The DuckLake client looks for a word in the error of a lost race, and all other clients for a SQLSTATE. */
+/**
+ * Checks the error of a lost race. The DuckLake client looks for certain words in the message, and
+ * all other clients look at the SQLSTATE.
+ */
 function errorOf({ id, beganAt, end }: RefusedAttempt): readonly Mismatch[] {
   const common = {
     kind: 'mismatch',
@@ -121,7 +127,7 @@ function errorOf({ id, beganAt, end }: RefusedAttempt): readonly Mismatch[] {
     ignored: [],
   } as const
   if (LOST_TO_ALTER.test(end.failure.message)) return []
-  // The endpoint has not ended an earlier transaction, so this attempt never came to the race.
+  // The endpoint failed to end an earlier transaction, so this attempt never entered the race.
   if (beganAt === end.stepIndex && /transaction is aborted/i.test(end.failure.message)) return []
   if (!hasWord(end)) {
     const summary =

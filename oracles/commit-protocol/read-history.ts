@@ -46,7 +46,7 @@ interface Said {
   readonly warning: Notice | undefined
 }
 
-/** Extracts from a history what it shows of the commit protocol. It uses only the answers of that history. */
+/** Extracts the commit protocol's events from a history, using only that history's responses. */
 export function readHistory(plan: Plan, history: History, profile: Profile): CommitProtocolTrace {
   const reader = new Reader(profile)
   for (const [stepIndex, step] of plan.steps.entries()) {
@@ -69,9 +69,12 @@ class Reader {
   private readonly atRisk: CommitProtocolTrace['atRisk'][number][] = []
   private readonly probes: CommitProtocolTrace['probes'][number][] = []
   private readonly copies: CommitProtocolTrace['copies'][number][] = []
-  /** How often the snapshots of each catalog were created anew. Ids from before and after that are unrelated. */
+  /** How many times each catalog's snapshots were reset. Ids from before and after a reset are unrelated. */
   private readonly renewals = new Map<string, number>()
-  /** Set if the endpoint reports "no transaction" directly after BEGIN. Its transaction status then proves nothing. */
+  /**
+   * Set if the endpoint reports "no transaction" right after BEGIN. Its transaction status is then
+   * unreliable.
+   */
   private isStatusUntold = false
   private skippedCount = 0
 
@@ -138,7 +141,8 @@ class Reader {
     }
     const tag = outcome.kind === 'done' ? outcome.tag : undefined
     const because = transaction.failed?.failure
-    // Without a status, only an error of DuckDB is known to abort a transaction. The server may have errors of its own.
+    // Without a status, only a DuckDB error is known to abort a transaction. The server may also
+    // raise its own errors.
     const isGuess = this.isStatusUntold && /^(?:internal|other)$/.test(because?.errorClass ?? '')
     if (isGuess && tag !== 'ROLLBACK') {
       this.end(session, { kind: 'unknown', stepIndex })
@@ -148,7 +152,7 @@ class Reader {
     this.acknowledged(session, stepIndex, warning)
   }
 
-  /** A commit with a warning that it may be lost is not a promise: other sessions may see it or not. */
+  /** A commit with a warning that it may be lost promises nothing: other sessions may or may not see it. */
   private acknowledged(session: string, stepIndex: number, warning: Notice | undefined): void {
     const end = this.endOf(session, stepIndex)
     const isAtRisk = end.kind === 'committed' && warning !== undefined
@@ -157,7 +161,7 @@ class Reader {
     this.end(session, isAtRisk ? { kind: 'unknown', stepIndex } : end)
   }
 
-  /** How a transaction ended whose last statement was answered without an error. */
+  /** Returns how a transaction ended, given that its last statement succeeded. */
   private endOf(
     session: string,
     stepIndex: number,
@@ -247,7 +251,10 @@ class Reader {
   }
 }
 
-/** The id in the first column of the only row, sent as text or binary; undefined if it is not a number. */
+/**
+ * Reads the id from the first column of the only row, in text or binary format. Returns undefined
+ * if it is not a number.
+ */
 function idIn({ columns, rows }: Rows): bigint | undefined {
   const cell = rows[0]?.[0]
   const type = columns[0]?.type
@@ -256,7 +263,8 @@ function idIn({ columns, rows }: Rows): bigint | undefined {
     const text = wireCanonical(cell, type)
     return typeof text === 'string' && /^\d+$/.test(text) ? BigInt(text) : undefined
   } catch {
-    // The cell is no value of its type, such as the bytes of a binary number in a column of text. Other oracles report that.
+    // The cell is invalid for its type, for example a binary number in a text column. Other oracles
+    // report that.
     return undefined
   }
 }

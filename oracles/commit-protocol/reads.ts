@@ -37,7 +37,7 @@ function notOneRow(read: LatestRead): Mismatch | undefined {
   })
 }
 
-/** Within one transaction the newest snapshot must not change, until the transaction itself creates one. */
+/** Within a transaction, the newest snapshot must not change until the transaction itself creates one. */
 function moved(read: LatestRead, before: readonly LatestRead[]): Mismatch | undefined {
   const first = before.find(({ beganAt }) => beganAt === read.beganAt)
   const isBound = read.isRepeatable && !read.isOwn && first?.isOwn === false
@@ -54,7 +54,7 @@ function moved(read: LatestRead, before: readonly LatestRead[]): Mismatch | unde
   })
 }
 
-/** A session must not see an older snapshot than it has seen before. */
+/** A session must not see a snapshot older than one it has already seen. */
 function wentBack(read: LatestRead, before: readonly LatestRead[]): Mismatch | undefined {
   const seen = before.filter(({ isOwn }) => !isOwn)
   const newest = greatest(seen.map(({ id }) => id))
@@ -70,7 +70,7 @@ function wentBack(read: LatestRead, before: readonly LatestRead[]): Mismatch | u
   })
 }
 
-/** Nobody may see a snapshot that exists only in another transaction that has not committed. */
+/** No session may see a snapshot that exists only in another session's uncommitted transaction. */
 function uncommitted(read: LatestRead, attempts: readonly CommitAttempt[]): Mismatch | undefined {
   if (read.isOwn) return undefined
   const claims = attempts.filter(({ catalog, id }) => catalog === read.catalog && id === read.id)

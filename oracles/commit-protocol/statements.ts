@@ -17,13 +17,13 @@ const MAKES = new RegExp(
 )
 const DELETES = new RegExp(`^\\s*delete\\s+from\\s+${SNAPSHOT_TABLE}(?![\\w"])`, 'i')
 
-/** A snapshot id that a commit writes. `catalog` is the qualifier before the names of the catalog's tables. */
+/** A snapshot id that a commit writes. `catalog` is the qualifier of the catalog's table names. */
 export interface SnapshotIdClaim {
   readonly catalog: string
   readonly id: bigint
 }
 
-/** The id that an INSERT into ducklake_snapshot writes; undefined for any other statement. */
+/** Returns the id that an INSERT into ducklake_snapshot writes, or undefined for any other statement. */
 export function claimOf(sql: string, params: readonly Parameter[]): SnapshotIdClaim | undefined {
   const catalog = CLAIM.exec(sql)?.[1]
   const value = FIRST_VALUE.exec(sql)
@@ -40,7 +40,10 @@ export function latestAskedOf(sql: string): string | undefined {
   return LATEST.exec(sql)?.[1]
 }
 
-/** The catalog whose snapshots the statement creates or deletes, so that ids may be used again. */
+/**
+ * Returns the catalog whose snapshot table the statement creates, drops or deletes from, after
+ * which ids may be reused.
+ */
 export function renewedCatalog(sql: string): string | undefined {
   return (MAKES.exec(sql) ?? DELETES.exec(sql))?.[1]
 }

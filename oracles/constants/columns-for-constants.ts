@@ -1,19 +1,25 @@
 import { significantTokens, type Token } from '../../src/building-blocks.js'
 
-/** Texts in which each constant has its type, and the same with columns in the place of constants. */
+/** Two versions of some SQL fragments: with explicitly typed constants, and with columns in their place. */
 export interface Replaced {
   readonly withConstants: readonly string[]
   readonly withColumns: readonly string[]
-  /** The constants with their types, in the order of the columns. */
+  /** The typed constants, in column order. */
   readonly constants: readonly string[]
 }
 
 const INTEGER_MAX = 2 ** 31 - 1
-/** What stands before a number that is part of a type, or before a constant that is part of the syntax. */
+/**
+ * Matches the text before a number that is a type parameter, or before a constant that the syntax
+ * requires.
+ */
 const IS_SYNTAX =
   /(?:\b(?:DECIMAL|NUMERIC|VARCHAR|ENUM|BIT)\s*\([^()]*|::\s*\w+(?:\([^()]*\))?(?:\[\d*\])*\[|\b(?:INTERVAL|ESCAPE|DATE|TIME|TIMESTAMP|BY)\s*)$/i
 
-/** Puts the columns of the relation `one_row` in the place of the numbers and texts; undefined where there are none. */
+/**
+ * Replaces integer and string literals with columns of the relation `one_row`. Returns undefined if
+ * there are none.
+ */
 export function columnsForConstants(texts: readonly string[]): Replaced | undefined {
   const constants: string[] = []
   const both = texts.map((text) => {

@@ -3,7 +3,7 @@ import { isStar, isUnsure, type QueryParts } from '../contradictions/query-parts
 import { anyRow, type Rule, unlessFitting } from '../contradictions/rule.js'
 import { columnsForConstants } from './columns-for-constants.js'
 
-/** They tell how an expression is written or stored, and not its value. */
+/** Functions that describe how an expression is written or stored rather than its value. */
 const ABOUT_EXPRESSION = /\b(?:alias|typeof|pg_typeof|get_type|vector_type|stats)\s*\(/i
 
 const columns: Rule = {

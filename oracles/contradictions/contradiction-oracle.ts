@@ -23,18 +23,21 @@ import {
 import { queryParts } from './query-parts.js'
 import type { AskedQuery, Contradiction, Rule } from './rule.js'
 
-/** The most queries of a case about which an endpoint without a reference is asked, evenly spaced. */
+/** Without a reference, at most this many evenly spaced queries of a case are checked. */
 const ASKED_MAX = 200
 
 export interface ContradictionOracle {
   readonly name: string
   readonly summary: string
   readonly rules: readonly Rule[]
-  /** What is asked beside a reference, which shows most of it by itself. Nothing by default. */
+  /** The checks to run if there is a reference, which already reveals most such bugs. None by default. */
   readonly besideReference?: (plan: Plan) => readonly Check[]
 }
 
-/** Asks an endpoint about the queries of a plan in other ways, so it also finds what is wrong in DuckDB itself. */
+/**
+ * Defines an oracle that reruns a plan's queries in equivalent forms and compares the results. It
+ * needs no reference, so it also finds bugs in DuckDB itself.
+ */
 export function contradictionOracle(options: ContradictionOracle): Oracle {
   const { name, summary, rules, besideReference = () => [] } = options
   const wrong = (plan: Plan, history: History) => wrongIn(options, plan, history)
@@ -62,7 +65,7 @@ export function contradictionOracle(options: ContradictionOracle): Oracle {
   })
 }
 
-/** All questions about the queries of a plan, each directly after its query. */
+/** Builds the checks for a plan's queries. Each runs directly after its query. */
 function checksOf(oracle: string, rules: readonly Rule[], { steps }: Plan): readonly Check[] {
   const asked = steps.flatMap((step, after) => {
     const asked = queryOf(step)
@@ -96,7 +99,7 @@ export function checkOf({ oracle, rule, query, after, session, question }: Asked
   }
 }
 
-/** The query of a step; undefined where it has parameters or calls volatile functions. */
+/** Returns a step's query, or undefined if it has parameters or calls volatile functions. */
 export function queryOf(
   step: Step,
 ): { readonly session: string; readonly query: AskedQuery } | undefined {
@@ -104,7 +107,7 @@ export function queryOf(
   const { session, statement: sent } = step
   const [only, ...others] = splitStatements(sent.sql)
   if (!only || others.length > 0 || statementKind(only.text) !== 'SELECT') return undefined
-  // Both sides draw the same number from a sequence, but to ask again draws the next one.
+  // `nextval` gives the same number on both sides, but repeating the query advances the sequence.
   if (volatileCall(only.text) !== undefined || /\bnextval\b/i.test(only.text)) return undefined
   const { rows, columns = [] } = sent.compare ?? {}
   const isDetermined = rows !== 'none' && columns.length === 0
@@ -116,7 +119,10 @@ export function spaced<T>(all: readonly T[], most: number): readonly T[] {
   return all.filter((_, at) => Math.floor(at / step) !== Math.floor((at - 1) / step))
 }
 
-/** The question in place of the query that it is about, or after it where it needs that, too. */
+/**
+ * Returns two plans: one with the check in place of its query, and one with the check after it, in
+ * case it needs the query.
+ */
 function plansThatAsk(plan: Plan, { session, statement: asked, after }: Check): readonly Plan[] {
   const question: Step = { kind: 'statement', session, statement: asked }
   const before = plan.steps.slice(0, after)
@@ -159,11 +165,11 @@ function wrongIn(
   })
 }
 
-/** A question is a query like any other, so it must not end the process. */
+/** A check is an ordinary query, so it must not crash the process. */
 function crashIn(answers: readonly Outcome[]): (Contradiction & { isCrash: true }) | undefined {
   const last = answers.at(-1)
   const hasEnded = last?.kind === 'unknown' && last.reason === 'crash'
-  // A process that had ended before has not got this question.
+  // If the process had already died, it never received this check.
   if (!hasEnded || last.isSent === false) return undefined
   const summary = 'a question about this query ends the process'
   return { code: 'process-died', summary, details: describeOutcome(last), isCrash: true }
@@ -186,7 +192,7 @@ function mismatchOf(
   }
 }
 
-/** The reference contradicts itself in the same way, so nothing is wrong with the subject's own part. */
+/** The reference contradicts itself in the same way, so the subject is not at fault. */
 function ignoredOnBoth({ check }: Wrong): Ignored {
   return {
     what: `the rows of ${check.about}, whose parts do not fit together`,
@@ -214,7 +220,10 @@ function answersOf(oracle: string, { steps }: Plan, history: History): readonly 
   return [...asked, ...beside]
 }
 
-/** A plan that contains such a question gets no others: it shows one thing. */
+/**
+ * Whether a plan has one of this oracle's checks as a step. Such a plan demonstrates one bug and
+ * gets no further checks.
+ */
 function asksByItself(oracle: string, { steps }: Plan): boolean {
   return steps.some(
     (step) => step.kind === 'statement' && questionIn(step.statement.sql)?.oracle === oracle,

@@ -1,9 +1,9 @@
 import { significantTokens, type Token, wordOf } from '../../src/building-blocks.js'
 
-/** The parts of a single SELECT, as texts from which other queries over the same rows are made. */
+/** The parts of a single SELECT, as SQL fragments for building other queries over the same rows. */
 export interface QueryParts {
   readonly ctes: string
-  /** The expressions of the select list, without their names. */
+  /** The select list's expressions, without their aliases. */
   readonly items: readonly string[]
   readonly from: string
   readonly condition: string | undefined
@@ -13,16 +13,16 @@ export interface QueryParts {
 
 const CLAUSES = ['WHERE', 'GROUP', 'HAVING', 'WINDOW', 'QUALIFY', 'ORDER', 'LIMIT', 'OFFSET']
 const ENDS = new Set([...CLAUSES, 'FETCH'])
-/** With these, the text is no single query with one filter. */
+/** A query with one of these keywords is not a single SELECT with one filter. */
 const COMBINES = new Set(['UNION', 'EXCEPT', 'INTERSECT', 'SAMPLE', 'PIVOT', 'UNPIVOT'])
-/** With these, two answers of one engine may differ, and both be right. */
+/** With one of these keywords, the same engine may return two different results that are both correct. */
 const UNSURE = new Set([
   ...['LIMIT', 'FETCH', 'SAMPLE', 'TABLESAMPLE', 'ASOF', 'POSITIONAL', 'OVER', 'DISTINCT', 'ROWID'],
   ...['FIRST', 'LAST', 'ANY_VALUE', 'ARBITRARY', 'MODE', 'LIST', 'ARRAY_AGG', 'STRING_AGG'],
   ...['ARG_MIN', 'ARG_MAX', 'MIN_BY', 'MAX_BY', 'AVG', 'STDDEV', 'VARIANCE', 'UNNEST'],
 ])
 
-/** The parts of a query; undefined where it is no single SELECT of a table. */
+/** Splits a query into its parts. Returns undefined unless it is a single SELECT with a FROM clause. */
 export function queryParts(sql: string): QueryParts | undefined {
   const outer = outside(significantTokens(sql))
   const at = (word: string) => outer.find((token) => wordOf(token) === word)
@@ -47,7 +47,10 @@ export function queryParts(sql: string): QueryParts | undefined {
   }
 }
 
-/** Whether an engine may give more than one right answer to a query with these texts, or the texts have comments. */
+/**
+ * Whether a query with these fragments may have more than one correct result, or the fragments
+ * contain comments or parameters.
+ */
 export function isUnsure(...texts: readonly (string | undefined)[]): boolean {
   const text = texts.join(' ')
   return (
@@ -92,7 +95,7 @@ function outside(tokens: readonly Token[]): readonly Token[] {
   })
 }
 
-/** Whether an item of a select list is several columns. */
+/** Whether a select item expands to several columns. */
 export function isStar(item: string): boolean {
   return /^(?:\w+\.)?\*|^COLUMNS\b/i.test(item)
 }

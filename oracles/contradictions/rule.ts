@@ -3,19 +3,22 @@ import type { QueryParts } from './query-parts.js'
 
 export interface AskedQuery {
   readonly sql: string
-  /** Undefined where it is no single SELECT of a table. */
+  /** Undefined unless the query is a single SELECT with a FROM clause. */
   readonly parts: QueryParts | undefined
-  /** Whether its workload says that every value has to be the same each time, or says nothing. */
+  /** False if the workload declares that some values may vary between runs. */
   readonly isDetermined: boolean
 }
 
 export interface Rule {
   readonly name: string
-  /** What must hold, for whoever reads the question: one line each. */
+  /** Comment lines that tell the reader of the check what must hold. */
   readonly says: readonly string[]
-  /** Undefined where the rule says nothing of the query. A question that turns out to be invalid proves nothing. */
+  /**
+   * Builds the check's SQL, or returns undefined if the rule does not apply. A check that turns out
+   * to be invalid SQL is inconclusive.
+   */
   readonly question: (query: AskedQuery) => string | undefined
-  /** What has to be sent after a question of which a statement has failed. */
+  /** Cleanup SQL to send if a statement of the check fails. */
   readonly afterError?: string
   readonly wrongIn: (answers: readonly Outcome[], question: string) => Contradiction | undefined
 }
@@ -24,18 +27,18 @@ export interface Contradiction extends Described {
   readonly details: string
 }
 
-/** The three parts into which a condition divides all rows or groups. */
+/** Returns the three conditions (true, false, NULL) that partition all rows or groups. */
 export function partsBy(condition: string): readonly string[] {
   return [`(${condition})`, `NOT (${condition})`, `(${condition}) IS NULL`]
 }
 
-/** A query over some values, which gives a row only where they do not fit together. */
+/** Builds a query that computes `values` and returns a row only if the condition `wrong` holds. */
 export function unlessFitting(ctes: string, values: readonly string[], wrong: string): string {
   const answers = `SELECT ${values.join(',\n  ')}`
   return `${ctes}${ctes === '' ? '' : ' '}SELECT * FROM (${answers}) AS counts WHERE ${wrong}`
 }
 
-/** For questions whose answer has a row only where something is wrong. */
+/** For checks that return a row only if something is wrong. */
 export function anyRow(code: MismatchCode, summary: string): Rule['wrongIn'] {
   return (answers) => {
     const last = answers.at(-1)

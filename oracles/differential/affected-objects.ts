@@ -9,21 +9,24 @@ import {
 
 const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE', 'EXPLAIN'])
 
-/** Statements that change one object, which they name before anything else. */
+/** Statements that change one object, which is the first name in the statement. */
 const WRITES = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE|(?:CREATE|DROP|ALTER) .+)$/
 
-/** Words between the verb of a statement and the name of the object that it changes. */
+/** Keywords that may come between a statement's first word and the name of the object that it changes. */
 const BEFORE_NAME = new Set([
   ...['or', 'replace', 'temp', 'temporary', 'unique', 'recursive', 'table', 'view', 'schema'],
   ...['index', 'sequence', 'type', 'macro', 'function', 'into', 'from', 'only', 'if', 'not'],
   ...['exists', 'concurrently'],
 ])
 
-/** A later step that names an affected object proves nothing by itself. Objects that a CREATE names together count as one. */
+/**
+ * Tracks the objects that may differ between the sides after a mismatch. A later difference in a
+ * step that names one of them is inconclusive. Objects that appear in the same CREATE count as one.
+ */
 export class AffectedObjects {
   /** Set when any later step may differ because of an earlier one. */
   isEverything = false
-  /** By the name of an object: the step that caused the difference. */
+  /** Maps each object name to the step that caused its difference. */
   private readonly causes = new Map<string, number>()
   private readonly related: ReadonlyMap<string, ReadonlySet<string>>
 
@@ -34,7 +37,7 @@ export class AffectedObjects {
     this.related = relatedIn(plan)
   }
 
-  /** The earlier step because of which this one may differ; undefined where there is none. */
+  /** Returns the earlier step that may cause this one to differ, if any. */
   causeOf(stepIndex: number): number | undefined {
     if (this.causes.size === 0) return undefined
     const step = this.plan.steps[stepIndex]
@@ -55,8 +58,8 @@ export class AffectedObjects {
     if (outcomes.every(({ kind }) => kind === 'error')) return
     for (const text of texts) {
       const kind = statementKind(text)
-      // Later statements may read a file by any pattern, so its name does not say which are affected.
-      // COPY FROM DATABASE names none of its tables.
+      // Later statements may read a file through any glob, so its name does not say which are
+      // affected. COPY FROM DATABASE names none of its tables.
       const isUnnamed = kind === 'COPY' && /\bTO\s+'|\bFROM\s+DATABASE\b/i.test(text)
       const target = WRITES.test(kind) && !isUnnamed ? targetOf(text) : undefined
       if (READS.has(kind)) continue
@@ -70,7 +73,7 @@ export class AffectedObjects {
 
 type Step = Plan['steps'][number]
 
-// A case with many differences is judged once for each of them, and reading its statements takes longer than that.
+// Caches: a case is judged once per difference, and tokenizing its statements costs more than judging.
 const RELATED = new WeakMap<Plan['steps'], ReadonlyMap<string, ReadonlySet<string>>>()
 const NAMES = new WeakMap<Step, readonly string[]>()
 
@@ -97,7 +100,7 @@ function textsOf(step: Step): readonly string[] {
     : []
 }
 
-/** The last part of the name of the object that a statement changes; undefined where that is not clear. */
+/** Returns the unqualified name of the object that a statement changes, or undefined if it is unclear. */
 function targetOf(sql: string): string | undefined {
   const tokens = significantTokens(sql).slice(1)
   let at = tokens.findIndex(({ text }) => !BEFORE_NAME.has(text.toLowerCase()))
@@ -106,7 +109,10 @@ function targetOf(sql: string): string | undefined {
   return token && isName(token.kind) ? nameOf(token.text) : undefined
 }
 
-/** Every word of a statement: a column or keyword that is called like an object only makes the oracle more careful. */
+/**
+ * Lists every word of a statement. A column or keyword that shares an object's name only makes the
+ * oracle more cautious.
+ */
 function namesIn(sql: string): readonly string[] {
   return significantTokens(sql)
     .filter(({ kind }) => isName(kind))
@@ -121,7 +127,7 @@ function nameOf(text: string): string {
   return text.replaceAll('"', '').toLowerCase()
 }
 
-/** For each object that a plan creates: the objects that statements of the plan create from it or with it. */
+/** Maps each object that a plan creates to the objects that are created from it or with it. */
 function relatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
   const created = [...plan.steps.keys()].flatMap((index) =>
     textsAt(plan, index).flatMap((text) => {

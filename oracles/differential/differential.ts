@@ -40,7 +40,10 @@ export const differential = defineOracle({
   },
 })
 
-/** A step that may differ only because of an earlier one is ignored. One that cannot be judged prevents agreement. */
+/**
+ * Ignores a step that may differ only because of an earlier one. A step that cannot be judged makes
+ * the verdict inconclusive.
+ */
 function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
   const ignored: Ignored[] = []
   const mismatches: Mismatch[] = []
@@ -56,7 +59,7 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
       else if (verdict.kind === 'mismatch') mismatches.push(verdict)
       else undecided ??= verdict
     }
-    // What a statement writes from affected objects is affected as well, even where its own answer agrees.
+    // Whatever a statement writes from affected objects is affected too, even if its own result matches.
     if (cause !== undefined || hasEffects(verdict, evidence.subject.records[stepIndex]))
       affected.add(evidence, stepIndex, cause ?? stepIndex)
     if (affected.isEverything) break
@@ -69,12 +72,12 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
     : verdictOf(mismatches, told)
 }
 
-/** Kinds of mismatch where both sides have done the same and describe it in different words. */
+/** Mismatch kinds in which both sides had the same effect and only describe it differently. */
 const WORDING: ReadonlySet<MismatchKind> = new Set(['column-names', 'type', 'order', 'tag'])
 
 function hasEffects(verdict: Verdict, answer: StepRecord | undefined): boolean {
   if (verdict.kind !== 'mismatch') return verdict.kind !== 'agree'
-  // An answer that was read, such as one in the wrong format.
+  // The response was read successfully, for example in the wrong format, so the effect is the same.
   if (verdict.mismatch === 'protocol' && answer && hasSucceeded(answer)) return false
   return !WORDING.has(verdict.mismatch)
 }
@@ -91,13 +94,13 @@ interface JudgedStep {
   readonly verdict: Verdict
 }
 
-// A case with many differences is judged once for each of them, and only one answer changes from one time to the next.
+// A cache: a case is judged once per difference, and only one result changes each time.
 const JUDGED = new WeakMap<StepRecord, JudgedStep>()
 
 function judgeStepOnce(evidence: Evidence, stepIndex: number, rules: CaseRules): Verdict {
   const { plan, reference, subject, unrepeated } = evidence
   const record = subject.records[stepIndex]
-  // What became of a statement without an answer depends on other steps.
+  // The verdict on an unanswered statement depends on other steps, so it is not cached.
   if (!record || record.outcomes.some(({ kind }) => kind === 'unknown'))
     return judgeStep(evidence, stepIndex, rules)
   const of = [plan.steps[stepIndex], reference.records[stepIndex], unrepeated]
@@ -133,7 +136,8 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
   const race = cutByCancel(evidence, stepIndex) ?? raceWithCancel(evidence, stepIndex)
   if (race) return race
   const ignored: Ignored[] = []
-  // An endpoint that sends an error and then closes the connection has lost the session: this is compared as a crash.
+  // An endpoint that sends an error and then closes the connection has lost the session, so compare
+  // this as a crash.
   if (isLostAfterError(subject)) {
     const compared = compareOutcomes(reference.outcomes.at(-1), subject.outcomes.at(-1), {
       ...rules,
@@ -147,14 +151,14 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
   const answers = Math.max(reference.outcomes.length, subject.outcomes.length)
   for (let answer = 0; answer < answers; answer += 1) {
     const [left, right] = [reference.outcomes[answer], subject.outcomes[answer]]
-    // A side that could not read an answer has not run the rest of the text.
+    // A side that could not read a result did not run the remaining statements of the text.
     const last = left && right ? undefined : (left ? subject : reference).outcomes.at(-1)
     if (last?.kind === 'error' && last.isUnread)
       return { kind: 'inconclusive', because: last.message, stepIndex, ignored }
     const comparison = comparisonAt(evidence, { stepIndex, answer, answers }, profile)
     ignored.push(...leftOut(comparison, left))
     if (isUndetermined(evidence, stepIndex, answer)) return agree([notRepeated(comparison)])
-    // A client waits for ReadyForQuery, however complete the answer before it is.
+    // A client waits for ReadyForQuery even if the preceding result is complete.
     const due = left ?? (right && isTimeout(right) ? reference.outcomes.at(-1) : undefined)
     const compared = compareOutcomes(due, right, { ...rules, comparison })
     if (compared.kind === 'undecided') {
@@ -181,7 +185,10 @@ function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRules): V
   return profile.status === 'untold' ? agree(ignored) : compareStatus(reference, subject, ignored)
 }
 
-/** In an aborted transaction DuckDB may report a statement's own error first, and PostgreSQL reports the transaction. Both are right. */
+/**
+ * In an aborted transaction, DuckDB may report a statement's own error while PostgreSQL reports the
+ * aborted transaction. Both are correct.
+ */
 function isAbortedFirst(
   { reference, subject }: Evidence,
   stepIndex: number,
@@ -196,7 +203,10 @@ function isAbortedFirst(
   return answer === 0 && before?.status === 'E' && !left && right === true
 }
 
-/** A server may execute only one of several statements in one text. Which answer is whose is then not known. */
+/**
+ * Detects a server that returns too few results for a multi-statement query. The results then
+ * cannot be matched to their statements.
+ */
 function missingAnswers({ outcomes: right }: StepRecord, subject: StepRecord) {
   const { outcomes } = subject
   const isDone =
@@ -212,7 +222,7 @@ function missingAnswers({ outcomes: right }: StepRecord, subject: StepRecord) {
   } as const
 }
 
-/** A check of another oracle is left to that oracle; otherwise the same difference would be found twice. */
+/** Leaves another oracle's check query to that oracle, so that the same difference is not reported twice. */
 function askedByAnother({ plan }: Evidence, stepIndex: number): Ignored | undefined {
   const question = questionIn(statementAt(plan, stepIndex)?.sql ?? '')
   if (!question) return undefined
@@ -220,7 +230,10 @@ function askedByAnother({ plan }: Evidence, stepIndex: number): Ignored | undefi
   return { what: `the answer to the question ${question.rule}`, because }
 }
 
-/** A cancelled query must end with an error. One that ends without its row is taken for complete by the client. */
+/**
+ * A canceled query must end with an error. If it ends normally without its row, the client takes
+ * the result as complete.
+ */
 function cutByCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict | undefined {
   const sent = statementAt(plan, stepIndex)
   if (sent?.wire?.cancelAfterMs === undefined) return undefined
@@ -244,10 +257,13 @@ function cutByCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict |
   }
 }
 
-/** The time that a cancel request may need to arrive on a busy machine. */
+/** How long a cancel request may take to arrive on a busy machine. */
 const CANCEL_ARRIVES_MS = 250
 
-/** A statement may end before its cancel request arrives. Both ends are right, but later steps may then differ. */
+/**
+ * A statement may finish before its cancel request arrives. Both outcomes are correct, but later
+ * steps may then differ.
+ */
 function raceWithCancel({ plan, ...sides }: Evidence, stepIndex: number): Verdict | undefined {
   const afterMs = statementAt(plan, stepIndex)?.wire?.cancelAfterMs
   const records = [sides.reference.records[stepIndex], sides.subject.records[stepIndex]]
@@ -274,7 +290,7 @@ function isInterrupted({ outcomes }: StepRecord): boolean {
   return last?.kind === 'error' && last.errorClass === 'interrupt'
 }
 
-/** Whether the reference succeeds at a statement only in some of its runs. */
+/** Whether a statement succeeds in only some of the reference's runs. */
 function isUndetermined({ unrepeated }: Evidence, stepIndex: number, answer: number): boolean {
   return (
     unrepeated?.answers.some(

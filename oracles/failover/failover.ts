@@ -12,9 +12,15 @@ import {
   warningOfLoss,
 } from '../../src/building-blocks.js'
 
-/** A fault proves something only if clients were at work: the last write before it was acknowledged this recently. */
+/**
+ * A fault tests something only if clients were active: a write must have been acknowledged within
+ * this time before it.
+ */
 const BEFORE_NS = 1_000_000_000n
-/** Where most nodes are up, the faults are undone only when clients can write again, or after two minutes. */
+/**
+ * The longest allowed time without an acknowledged write. If most nodes are up, faults are repaired
+ * only once clients can write again, or after two minutes.
+ */
 const SILENCE_NS_MAX = 60_000_000_000n
 
 interface Write {
@@ -54,7 +60,7 @@ export const failover = defineOracle({
   },
 })
 
-/** The faults up to each repair. */
+/** Splits the faults into episodes, each ending with a repair. */
 function episodesOf(faults: readonly FaultEvent[]): readonly (readonly FaultEvent[])[] {
   const episodes: FaultEvent[][] = [[]]
   for (const fault of faults) {
@@ -64,7 +70,7 @@ function episodesOf(faults: readonly FaultEvent[]): readonly (readonly FaultEven
   return episodes.filter(({ length }) => length > 0)
 }
 
-/** The fault after which no other node took over, until it was undone. */
+/** Returns the fault after which no other node took over until the repair. */
 function silentAfter(episode: readonly FaultEvent[], writes: readonly Write[]) {
   const undone = episode.find(({ action }) => action === 'repair')
   const faults = episode.filter((fault) => fault !== undone)
@@ -88,7 +94,7 @@ function ignoresPause(fault: FaultEvent, repair: FaultEvent, writes: readonly Wr
   )
 }
 
-/** Why a fault proves nothing; undefined where clients were at work. */
+/** Explains why a fault tested nothing. Returns undefined if clients were writing. */
 function whyIdle(fault: FaultEvent, writes: readonly Write[]): string | undefined {
   const { invokedNs, completedNs } = fault
   const isBefore = (one: Write) =>
@@ -99,7 +105,7 @@ function whyIdle(fault: FaultEvent, writes: readonly Write[]): string | undefine
   return writes.some(isUnderWay) ? undefined : `no write was under way at ${named(fault)}`
 }
 
-/** The error of a fault comes from a command, and has no class or SQLSTATE. */
+/** A fault's error comes from a shell command, so it has no class or SQLSTATE. */
 function inWords(outcome: Outcome): string {
   return outcome.kind === 'error' ? outcome.message : describeOutcome(outcome)
 }

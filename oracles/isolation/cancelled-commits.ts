@@ -12,8 +12,9 @@ export const READS_OF_CANCELLED: Ignored = {
 }
 
 /**
- * Returns the read-only transactions that saw a value from a cancelled COMMIT. A transaction that also writes is not among them:
- * its own acknowledgement promises that everything it read is durable.
+ * Returns the read-only transactions that saw a value from a canceled COMMIT. Transactions that
+ * also write are excluded, because their own acknowledgment promises that everything they read is
+ * durable.
  */
 export function findReadersOfCancelled(
   transactions: readonly Transaction[],

@@ -2,7 +2,7 @@ import type { Row, Transaction, TransactionStep } from '../../src/building-block
 
 export const NONE = -1
 
-/** What values prove by themselves, whatever the order of the transactions: the gravest first. */
+/** Anomalies that the values prove regardless of transaction order, most severe first. */
 const WRONG = [
   'rolled-back',
   'lost-update',
@@ -15,9 +15,9 @@ const WRONG = [
 
 export interface WrongValue {
   readonly what: (typeof WRONG)[number]
-  /** The numbers of the transactions that show it. */
+  /** The indices of the transactions involved. */
   readonly by: readonly number[]
-  /** Of the key, such as `accounts 3`, or of the table. */
+  /** The name of the key, such as `accounts 3`, or of the table. */
   readonly name: string
 }
 
@@ -30,29 +30,33 @@ interface LongestText {
 }
 
 /**
- * All values of all keys, and in which order they came. Lists show it themselves; any other value follows the one that
- * its transaction has read before. A written value has an odd number, and the 0 with which each key begins an even one.
+ * All values of all keys, and their version order. A list reveals its order directly. Any other
+ * value follows the one that its transaction read before writing it. Written values have odd ids,
+ * and each key's initial 0 has an even id.
  */
 export class Contents {
-  /** By the number of a value: the transaction that wrote it, its key, the value after it, and whether it was read. */
+  /**
+   * Indexed by value id: the writing transaction, the key, the next value, and whether the value
+   * was read.
+   */
   readonly writers: number[] = []
   readonly keys: number[] = []
   readonly next: number[] = []
   readonly isSeen: boolean[] = []
-  /** By the number of a key. */
+  /** Indexed by key id. */
   readonly names: string[] = []
-  /** Which transaction has read which value, where it was another's. */
+  /** Parallel arrays: transaction `readers[i]` read the value `read[i]`, which it did not write itself. */
   readonly readers: number[] = []
   readonly read: number[] = []
-  /** By the last value that a list was seen with: those that were acknowledged after it, and that nobody has seen. */
+  /** Maps the last observed element of a list to the acknowledged appends that no transaction saw. */
   readonly unseen = new Map<number, number[]>()
   private readonly isUnfinished: boolean[] = []
   private readonly keyNumbers = new Map<string, number[]>()
-  /** By key: the longest text that a list was seen with, and the last value in it. */
+  /** Indexed by key id: the longest observed text of a list, and its last element. */
   private readonly longest: LongestText[] = []
   private readonly ends: number[] = []
   private readonly isList: boolean[] = []
-  /** By key: the last transaction that has used it, and the value that it had for this one. */
+  /** Indexed by key id: the last transaction that used the key, and the value that it saw. */
   private readonly viewers: number[] = []
   private readonly views: number[] = []
   private readonly found = new Map<WrongValue['what'], WrongValue>()
@@ -86,7 +90,10 @@ export class Contents {
     return what && this.found.get(what)
   }
 
-  /** With the rows that a committed transaction has read. What others have read need not be right. */
+  /**
+   * Visits every step. Only committed transactions' reads come with rows, because the others need
+   * not be correct.
+   */
   private eachStep(visit: (step: TransactionStep, by: number, rows: readonly Row[]) => void): void {
     for (let by = 0; by < this.transactions.length; by += 1) {
       const { steps, end } = this.transactions[by] as Transaction
@@ -140,7 +147,7 @@ export class Contents {
     if (sum !== total) this.report('wrong-sum', table, by)
   }
 
-  /** Of two texts of one list, one must be the beginning of the other. */
+  /** Of any two reads of a list, one must be a prefix of the other. */
   private seeList(key: number, text: string, by: number): void {
     const known = this.longest[key]
     if (!known || text.length > known.text.length) this.longest[key] = { text, by }
@@ -158,7 +165,7 @@ export class Contents {
     let last = NONE
     for (const element of text.split(',')) {
       const value = this.find(key, element)
-      // A value that is there twice was written once.
+      // Each value was written once, so it must not appear twice.
       if (value === NONE || value === last || this.next[value] !== undefined)
         this.report('never-written', key, by, value)
       else {
@@ -199,7 +206,7 @@ export class Contents {
     }
   }
 
-  /** Whether a value that somebody has seen was not rolled back. */
+  /** Checks that an observed value was not rolled back, and reports it otherwise. */
   private isKept(value: number, by: number): boolean {
     const writer = this.writers[value]
     if (writer === undefined || this.transactions[writer]?.end !== 'failed') return true
@@ -207,7 +214,7 @@ export class Contents {
     return false
   }
 
-  /** Keeps one example of each kind: who has seen it, and who has written the value. */
+  /** Keeps one example of each anomaly, with the transactions that wrote and read the value. */
   private report(what: WrongValue['what'], key: number | string, by: number, value = NONE): void {
     if (this.found.has(what)) return
     const writer = this.writers[value]

@@ -2,8 +2,8 @@ import type { Transaction } from '../../src/building-blocks.js'
 import { type Contents, NONE } from './contents.js'
 
 /**
- * Why one transaction comes before another: the other one overwrites its value, reads it, is the next one of the same
- * session, or overwrites what it has read. These are Adya's ww, wr and rw.
+ * Bit flags for why one transaction precedes another: the later one overwrites its value (Adya's
+ * ww), reads its value (wr), is next in the same session, or overwrites a value that it read (rw).
  */
 export const OVERWRITES = 1
 export const READS = 2
@@ -14,10 +14,10 @@ export class Dependencies {
   readonly from: number[] = []
   readonly to: number[] = []
   readonly kinds: number[] = []
-  /** By the number of a value, because of which it is so. */
+  /** The id of the value that causes each dependency. */
   readonly values: number[] = []
 
-  /** Undefined stands for whoever wrote the first value of a key. */
+  /** Ignores an undefined transaction, which stands for the writer of a key's initial value. */
   add(from: number | undefined, to: number | undefined, kind: number, value: number): void {
     if (from === to || from === undefined || to === undefined) return
     this.from.push(from)
@@ -27,7 +27,10 @@ export class Dependencies {
   }
 }
 
-/** Who takes part: `reads` says whose reads prove an order, and `isThere` whose exist at all. */
+/**
+ * Selects transactions: `isThere` for those included at all, and `reads` for those whose reads
+ * create rw dependencies.
+ */
 export interface Part {
   readonly isThere: (by: number) => boolean
   readonly reads: (by: number) => boolean
@@ -52,7 +55,7 @@ export function dependenciesIn(contents: Contents, { isThere, reads }: Part): De
   return all
 }
 
-/** A session never goes back to an older state, whatever node it is on. */
+/** Adds session-order dependencies: a session never goes back to an older state, on any node. */
 export function addSessions(
   all: Dependencies,
   transactions: readonly Transaction[],

@@ -5,7 +5,10 @@ import {
   type Transaction,
 } from '../../src/building-blocks.js'
 
-/** Reports acknowledged transactions that a fault has lost. They would otherwise look like an isolation anomaly. */
+/**
+ * Reports acknowledged transactions that were lost in an injected fault. They would otherwise look
+ * like an isolation anomaly.
+ */
 export function findDataLoss(transactions: readonly Transaction[]): Mismatch | undefined {
   const lost = findLostTransactions(transactions) ?? []
   const [first] = lost

@@ -1,6 +1,6 @@
-/** A directed graph in typed arrays. Arcs have numbers, in the order in which they were given. */
+/** A directed graph stored in typed arrays. Arcs are numbered in the order in which they were given. */
 export class Graph {
-  /** The arcs from each vertex begin at `first[vertex]` in `arcs`, and end where the next vertex begins. */
+  /** A vertex's outgoing arcs occupy `arcs` from `first[vertex]` up to `first[vertex + 1]`. */
   private readonly first: Int32Array
   private readonly arcs: Int32Array
   private readonly reached: Int32Array
@@ -28,8 +28,9 @@ export class Graph {
   }
 
   /**
-   * Tarjan's strongly connected components, without recursion. Vertices of one component have the same number. Each
-   * comes in `order` behind all others to which it leads.
+   * Finds the strongly connected components with an iterative version of Tarjan's algorithm. `of`
+   * gives each vertex's component. In `order`, each component comes after all components that it
+   * can reach.
    */
   components(): { readonly of: Int32Array; readonly order: Int32Array; readonly count: number } {
     const { size, first, arcs, ends } = this
@@ -80,7 +81,10 @@ export class Graph {
     return { of, order, count }
   }
 
-  /** The arcs of the shortest way from one vertex to any that `isEnd` accepts, if it has fewer than `most`. */
+  /**
+   * Returns the arcs of the shortest path from a vertex to any that `isEnd` accepts, if it has
+   * fewer than `most` arcs.
+   */
   way(
     from: number,
     isEnd: (vertex: number) => boolean,
@@ -106,7 +110,10 @@ export class Graph {
     return undefined
   }
 
-  /** For each vertex the least value of those to which ways lead from it. `order` is that of a graph without circles. */
+  /**
+   * Returns, for each vertex, the minimum value among the vertices that it can reach. The graph
+   * must be acyclic, and `order` must come from `components`.
+   */
   leastAhead(order: Int32Array, values: Float64Array): Float64Array {
     const least = new Float64Array(this.size).fill(Infinity)
     for (const vertex of order)
@@ -131,7 +138,7 @@ interface WayLimits {
   readonly isUsed?: (vertex: number) => boolean
 }
 
-/** TypeScript does not know that an index is inside of an array. */
+/** Reads an element whose index is known to be in bounds, which TypeScript cannot prove. */
 function at(array: Int32Array, index: number): number {
   return array[index] as number
 }

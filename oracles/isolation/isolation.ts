@@ -23,14 +23,14 @@ export const isolation = defineOracle({
     const transactions = transactionsIn(events)
     const hasNodeFault = events.some((event) => event.kind === 'fault' && event.node !== undefined)
     const excused = findReadersOfCancelled(hasNodeFault ? transactions : [])
-    // BEGIN and COMMIT stay, because they order the other transactions of the session.
+    // Keep BEGIN and COMMIT, because they order the session's other transactions.
     for (const reader of excused) reader.steps.splice(1, reader.steps.length - 2)
     if (!transactions.some(({ end }) => end === 'committed'))
       return { kind: 'inconclusive', because: 'no transaction was committed', ignored: [] }
     const apart = concurrent?.plan.sessions.filter(({ node }) => node === 'reader') ?? []
     const names = new Set(apart.map(({ name }) => name))
     const sight = sightOf(transactions, names, profile)
-    // A read on a node that may lag proves no loss.
+    // A read on a node that may lag is not evidence of data loss.
     const current = transactions.filter((one) => !(sight.mayLag && sight.isApart(one)))
     const loss = hasNodeFault ? findDataLoss(current) : undefined
     const verdict = loss ?? judgeTransactions(transactions, sight) ?? agree()
@@ -59,7 +59,7 @@ function sightOf(
   const mayLag = reads === 'local'
   const areApart = mayLag || followers === 'read-only'
   const isApart = ({ session }: Transaction) => areApart && readers.has(session)
-  // An endpoint with DuckDB's SQL has one level, which is snapshot isolation.
+  // An endpoint with DuckDB's SQL has only one isolation level: snapshot isolation.
   const asksForMore = ({ steps: [begin] }: Transaction) =>
     sql === 'postgres' && /SERIALIZABLE/.test(begin?.said?.statement.postgres ?? '')
   const isSerializable = transactions.every((one) => isApart(one) || asksForMore(one))

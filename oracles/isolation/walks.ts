@@ -1,35 +1,38 @@
 import { type Dependencies, MISSES } from './dependencies.js'
 import { Graph } from './graph.js'
 
-/** Dependencies by their numbers. Each leads from one transaction to another that comes after it. */
+/** A path of dependency indices. Each dependency leads from a transaction to one that must come after it. */
 export type Way = readonly number[]
 
-/** When transactions were there, by their numbers. Infinity for an end that nobody knows. */
+/** When each transaction began and ended, by index. An unknown end is Infinity. */
 export interface Times {
   readonly began: readonly number[]
   readonly ended: readonly number[]
 }
 
 interface Rules {
-  /** The sum of the kinds of dependencies that are used. */
+  /** A bit mask of the dependency kinds to follow. */
   readonly kinds: number
   readonly isSerializable: boolean
 }
 
-/** What no order of transactions explains: a way from one to itself, or from one to another that was over before it began. */
+/**
+ * Paths that no transaction order can explain: a cycle, or a path to a transaction that ended
+ * before the first one began.
+ */
 export interface WrongWays {
   readonly circle?: Way | undefined
   readonly toPast?: Way | undefined
 }
 
 /**
- * Follows all dependencies that prove an order. With snapshot isolation two transactions may each miss what the other
- * one writes, so a way that proves something never has two such dependencies one after the other (Fekete et al., Making
- * Snapshot Isolation Serializable). So a transaction has two vertices: one for ways that come to it by a write which
- * was missed, and one for all others.
+ * Searches the dependency graph for impossible paths. Under snapshot isolation, two transactions
+ * may each miss the other's write, so a path proves an anomaly only if it has no two consecutive rw
+ * dependencies (Fekete et al., Making Snapshot Isolation Serializable). Each transaction therefore
+ * has two vertices: one entered by rw dependencies, and one by all others.
  */
 export function wrongWays(all: Dependencies, times: Times, rules: Rules): WrongWays {
-  // A dependency has two arcs at most. Arrays that grow would cost most of the time.
+  // A dependency has at most two arcs. Preallocate, because growing the arrays would dominate the run time.
   const most = 2 * all.kinds.length
   const [starts, ends] = [new Int32Array(most), new Int32Array(most)]
   const because = new Int32Array(most)
@@ -70,8 +73,9 @@ function shortestCircle(graph: Graph, components: Int32Array): Way | undefined {
 }
 
 /**
- * A transaction that was over before another one began comes before it. Circles with several such pairs need not be
- * looked for: times are intervals, so one of the pairs makes a circle by itself.
+ * A transaction that ended before another began must precede it. There is no need to search for
+ * cycles with several such real-time edges: transactions are time intervals, so one of those edges
+ * would form a cycle by itself.
  */
 function wayToPast(graph: Graph, order: Int32Array, { began, ended }: Times): Way | undefined {
   const endOf = (vertex: number) => ended[vertex >> 1] ?? Infinity

@@ -18,7 +18,7 @@ interface Words {
   readonly right: string
 }
 
-/** With the names that Adya, Berenson and others have given them. */
+/** The descriptions use the anomaly names from Adya, Berenson and others. */
 const WORDS: Readonly<Record<Anomaly, Words>> = {
   'rolled-back': {
     kind: 'stray-commit',
@@ -116,7 +116,7 @@ const WORDS: Readonly<Record<Anomaly, Words>> = {
 const SHOWN_MAX = 4
 const ANSWER_LENGTH_MAX = 120
 
-/** `names` are those of the keys that show it, such as `accounts 3`, or of a whole table. */
+/** `names` lists the keys involved, such as `accounts 3`, or a whole table. */
 export function mismatchFor(
   what: Anomaly,
   names: readonly string[],
@@ -137,7 +137,7 @@ export function mismatchFor(
   }
 }
 
-/** The statements of all of them in the order in which they were sent. */
+/** Formats the transactions' statements in the order in which they were sent. */
 function storyOf(transactions: readonly Transaction[], names: readonly string[]): string {
   return transactions
     .flatMap(({ steps }) =>
@@ -151,7 +151,7 @@ function storyOf(transactions: readonly Transaction[], names: readonly string[])
     .join('\n')
 }
 
-/** Of the rows, only those that show it. */
+/** Formats a statement's result, with only the rows of the keys involved. */
 function answerTo({ does, said }: StatementOf, names: readonly string[]): string {
   const last = said?.outcomes.at(-1)
   if (!last) return 'no answer'

@@ -25,18 +25,21 @@ export interface WrongOrder {
   readonly names: readonly string[]
 }
 
-/** How the transactions of an endpoint are seen from each other. */
+/** The visibility guarantees between an endpoint's transactions. */
 export interface Sight {
-  /** It is on a node that may show commits in another order than the leader, as PostgreSQL's standbys do. */
+  /**
+   * Whether a transaction ran on a node that may show commits in a different order than the leader,
+   * as PostgreSQL standbys do.
+   */
   readonly isApart: (one: Transaction) => boolean
-  /** Whether such a node may also lack commits that were acknowledged. */
+  /** Whether such a node may also miss acknowledged commits. */
   readonly mayLag: boolean
   readonly isSerializable: boolean
 }
 
 const ALL = OVERWRITES | READS | FOLLOWS | MISSES
 
-/** What no order of the transactions explains: first on the leader, then on the nodes that are apart from it. */
+/** Finds an anomaly that no transaction order explains: first on the leader, then on the other nodes. */
 export function wrongOrder(
   transactions: readonly Transaction[],
   contents: Contents,
@@ -48,7 +51,7 @@ export function wrongOrder(
   const times = { began: transactions.map(beganAt), ended: transactions.map(endedAt) }
   const found = wrongIn(own, times, { contents, isSerializable })
   if (found || !apart.includes(true)) return found
-  // What the leader's reads have missed says nothing about the order in which another node shows the commits.
+  // The leader's rw dependencies say nothing about the order in which another node shows commits.
   const others = dependenciesIn(contents, { isThere: () => true, reads: (by) => !isThere(by) })
   addSessions(others, transactions, (by) => !isThere(by))
   const timesApart = {
@@ -71,14 +74,17 @@ interface Judged {
   readonly isSerializable: boolean
 }
 
-/** Times are judged as for snapshots at every level: a serial order need not be the order of time. */
+/**
+ * Real time is checked by snapshot isolation rules at every level, because a serial order need not
+ * match real time.
+ */
 function wrongIn(all: Dependencies, times: Times, judged: Judged): WrongOrder | undefined {
   const waysOf = (kinds: number, isSerializable = false) =>
     wrongWays(all, times, { kinds, isSerializable })
   const { circle, toPast } = waysOf(ALL)
   if (toPast) return told(all, toPast, judged, whatIsMissed(all, toPast, judged))
   if (circle) {
-    // The fewer kinds of dependencies a circle needs, the graver it is.
+    // Cycles with fewer dependency types are more severe: report G0 before G1c.
     const gravest = waysOf(OVERWRITES).circle ?? waysOf(OVERWRITES | READS).circle ?? circle
     return told(all, gravest, judged, whatIsWrong(all, gravest))
   }

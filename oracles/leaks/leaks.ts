@@ -5,7 +5,7 @@ import {
   verdictOf,
 } from '../../src/building-blocks.js'
 
-/** Whatever grows this often in a row does not come and go by chance. */
+/** This many consecutive increases rule out random fluctuation. */
 const GROWTHS_MIN = 4
 
 export const leaks = defineOracle({
@@ -40,7 +40,7 @@ function levelsIn(events: readonly ClientEvent[]): ReadonlyMap<string, readonly 
   return levels
 }
 
-/** A leak grows every time. A cache that fills, or a session that others have opened, does not. */
+/** A leak grows at every measurement, unlike a cache that fills up or a session that someone else opened. */
 function leakOf(what: string, series: readonly MeasuredLevel[]): Mismatch | undefined {
   if (series.length <= GROWTHS_MIN) return undefined
   const grows = series.every(

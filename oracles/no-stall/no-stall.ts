@@ -10,15 +10,18 @@ import {
   waitsOf,
 } from '../../src/building-blocks.js'
 
-/** Nobody calls a shorter wait a stall. */
+/** Shorter waits never count as stalls. */
 const STALL_MS_MIN = 1_000
-/** How many times as long as the work before it a wait may take: the machine may have become that much slower. */
+/** A wait may take this many times as long as the work queued before it, to allow for a slow machine. */
 const SLOWER_MAX = 5
 
-/** The group of clients with so few sessions shows how long everything takes when nobody has to wait. */
+/** Client groups with at most this many sessions give the uncontended baseline times. */
 const FEW = 2
 
-/** A stall is a wait much longer than the work before it takes, one after the other, when the endpoint is calm. */
+/**
+ * A stall is a wait much longer than an idle endpoint would need to process the preceding requests
+ * one at a time.
+ */
 export const noStall = defineOracle({
   name: 'no-stall',
   summary:
@@ -74,7 +77,7 @@ function silentFrom({ clients }: Concurrent): bigint {
   return latestOf(answered.map(({ completedNs }) => completedNs))
 }
 
-/** How long each kind of statement takes while the endpoint is calm, in milliseconds. */
+/** How long each kind of statement takes without contention, in milliseconds. */
 interface AloneTimes {
   readonly usual: ReadonlyMap<string, number>
   readonly longest: ReadonlyMap<string, number>
@@ -93,7 +96,10 @@ function aloneTimes(calm: readonly ClientWait[]): AloneTimes {
   }
 }
 
-/** What others had under way when a wait began. Whoever connects waits for others who connect, not for statements. */
+/**
+ * Measures the other sessions' requests that were in progress when a wait began. A connection
+ * attempt waits only for other connection attempts, not for statements.
+ */
 function workBefore(
   { session, what, invokedNs, completedNs }: ClientWait,
   all: readonly ClientWait[],
@@ -113,7 +119,7 @@ function workBefore(
 
 type Stall = ReturnType<typeof workBefore> & { readonly wait: ClientWait }
 
-/** The longest first. */
+/** Lists the stalls, longest first. */
 function stallsIn(storm: readonly ClientWait[], alone: AloneTimes): readonly Stall[] {
   return storm
     .filter(({ ms, outcome }) => ms >= STALL_MS_MIN && mayBeStall(outcome))
@@ -145,12 +151,15 @@ function mismatchOf([worst, ...others]: readonly Stall[], alone: AloneTimes): re
   ]
 }
 
-/** A server that ends in the storm takes its connections along, and whoever comes to it waits until it has caught up. */
+/**
+ * A server that crashes under load drops its connections, and new clients then wait until it has
+ * recovered.
+ */
 function hasLostConnection({ what, outcome }: ClientWait): boolean {
   return what !== CONNECT && outcome?.kind === 'unknown' && outcome.reason === 'connection-lost'
 }
 
-/** A connection that is refused or lost is no stall, however long that took. */
+/** A rejected or lost connection is not a stall, however long it took. */
 function mayBeStall(outcome: ClientWait['outcome']): boolean {
   return outcome?.kind !== 'unknown' || outcome.reason === 'timeout'
 }

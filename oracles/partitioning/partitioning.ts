@@ -9,7 +9,10 @@ import { aggregate, distinct, having, where } from './rules.js'
 
 const ORACLE = 'partitioning'
 
-/** Each check scans the tables five times, so beside a reference a long file has one for every forty steps. */
+/**
+ * Each check scans the tables five times, so runs with a reference get only one check per forty
+ * steps of a long file.
+ */
 const CHECKED_MIN = 6
 const STEPS_PER_CHECK = 40
 
@@ -21,10 +24,13 @@ export const partitioning = contradictionOracle({
   besideReference: filtersOf,
 })
 
-/** Some filters, at the end of a plan: they need any rows, and not those of a certain moment. */
+/**
+ * Checks a sample of the filters at the end of a plan. The checks hold for any rows, so their
+ * timing does not matter.
+ */
 function filtersOf({ steps }: Plan): readonly Check[] {
   const most = Math.max(CHECKED_MIN, steps.length / STEPS_PER_CHECK)
-  // Reading every query of a long file would take longer than the checks themselves.
+  // Parsing every query of a long file would take longer than the checks themselves.
   const read = spaced(steps.filter(mayHaveFilter), Math.max(100, most * 4))
   const questions = new Map<string, Check>()
   for (const { session, query } of read.flatMap((step) => queryOf(step) ?? [])) {

@@ -40,7 +40,10 @@ export const where: Rule = {
   },
 }
 
-/** GROUP BY ALL depends on the select list, and so does a number; grouping sets repeat groups. */
+/**
+ * GROUP BY forms that cannot be reused: ALL and ordinals depend on the select list, and grouping
+ * sets repeat groups.
+ */
 const NO_KEYS = /^(?:ALL\b|\d|ROLLUP\b|CUBE\b|GROUPING\b|\*)|,\s*(?:\d|ROLLUP\b|CUBE\b|GROUPING\b)/i
 
 export const having: Rule = {
@@ -57,7 +60,7 @@ export const having: Rule = {
     if (!query) return undefined
     const { ctes, from, condition, groupBy, having: own } = query
     if (groupBy === undefined || NO_KEYS.test(groupBy)) return undefined
-    // Without a HAVING of its own, the query lends its filter.
+    // If the query has no HAVING, derive one from its WHERE condition.
     const kept = own ?? (condition && `bool_or(${condition})`)
     if (kept === undefined || isUnsure(ctes, from, condition, groupBy, kept)) return undefined
     const rows = own !== undefined && condition ? `${from} WHERE ${condition}` : from
@@ -101,7 +104,7 @@ export const distinct: Rule = {
   },
 }
 
-/** By which aggregate the values of parts become that of the whole. */
+/** Maps each aggregate to the one that combines its partial results. */
 const TOGETHER: ReadonlyMap<string, string> = new Map([
   ['count', 'sum'],
   ...['sum', 'min', 'max', 'bool_and', 'bool_or', 'bit_and', 'bit_or', 'bit_xor'].map(
@@ -129,7 +132,7 @@ export const aggregate: Rule = {
     const list = calls.map(({ call }, at) => `${call} AS v${at}`).join(', ')
     const parts = partsBy(condition).map((one) => `SELECT ${list} FROM ${from} WHERE ${one}`)
     const both = calls.map(({ together }, at) => `${together}(v${at}) AS v${at}`).join(', ')
-    // The order of additions decides the last digits of a float.
+    // Skip floats, whose last digits depend on the order of additions.
     const wrong = calls.map(
       (_, at) => `whole.v${at} IS DISTINCT FROM parts.v${at} AND typeof(whole.v${at}) <> 'DOUBLE'`,
     )
@@ -145,7 +148,7 @@ interface Call {
   readonly together: string
 }
 
-/** An aggregate as it is, and several of any other expression. */
+/** Uses an aggregate item as it is, and wraps any other expression in max, min and count. */
 function callsOf(item: string): readonly Call[] {
   const [, name = ''] = /^(\w+)\(.*\)$/s.exec(item) ?? []
   const together = TOGETHER.get(name.toLowerCase())

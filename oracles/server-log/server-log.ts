@@ -11,7 +11,10 @@ import {
   verdictOf,
 } from '../../src/building-blocks.js'
 
-/** First of all oracles: the server itself says what is wrong, and a lost connection or a wrong answer may follow from it. */
+/**
+ * Runs before all other oracles, because the server's own report may explain a lost connection or a
+ * wrong result.
+ */
 export const serverLog = defineOracle({
   name: 'server-log',
   summary: 'The log of the server has no report of a sanitizer, no panic and no failed assertion.',
@@ -50,14 +53,17 @@ function mismatchOf({ name, text }: ServerReport, { stepIndex }: StepRecord): Mi
   }
 }
 
-/** Why a line that looks like a report is none of its own. */
+/**
+ * Explains why a log line that looks like a report should be ignored. Returns undefined for a real
+ * report.
+ */
 function whyNone(
   { line }: ServerReport,
   { outcomes }: StepRecord,
   texts: readonly string[],
 ): string | undefined {
   if (texts.some((sql) => sql.includes(line))) return 'a statement that the server logs has it'
-  // DuckDB has such errors, too. The answers are compared by other oracles.
+  // Standalone DuckDB raises internal errors too. Other oracles compare the errors that reach the client.
   const isTold = line.startsWith('INTERNAL Error') && outcomes.some((one) => !isSuccess(one))
   return isTold ? 'the client was told the same' : undefined
 }

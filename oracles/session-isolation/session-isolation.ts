@@ -12,7 +12,10 @@ import {
 } from '../../src/building-blocks.js'
 
 const NEW = 'new session'
-/** By what a session asks when it must have nothing that was set: what is wrong where it has. */
+/**
+ * Maps the labels of queries that expect a clean session to the mismatch to report if state has
+ * leaked in.
+ */
 const BARE: ReadonlyMap<string, Described> = new Map([
   [NEW, { code: 'session-state-inherited', summary: 'a new session has what another has set' }],
   [
@@ -65,7 +68,10 @@ function leakInto(
   return [leak({ code: 'session-state-lost', facts: { variant: about }, summary }, row, said)]
 }
 
-/** All names of a session are its own, so nobody else can have made what is there already. */
+/**
+ * Each session uses unique names, so an "already exists" error means that state leaked in from
+ * another session.
+ */
 function madeByAnother(event: ClientEvent): readonly Mismatch[] {
   if (event.kind !== 'statement') return []
   const failure = failureIn(event)

@@ -3,7 +3,10 @@ import { contradictionOracle } from '../contradictions/contradiction-oracle.js'
 import type { Contradiction, Rule } from '../contradictions/rule.js'
 import { compareRowsOf } from '../wire/same-rows.js'
 
-/** Other ways to the same answer: more threads, other joins and aggregates, rows in any order within operators. */
+/**
+ * Settings that select different execution paths: more threads, different join and aggregate
+ * algorithms, and any row order within operators.
+ */
 const PATHS = {
   threads: '2',
   preserve_insertion_order: 'false',
@@ -38,7 +41,7 @@ function underSettings(name: string, set: string, reset: string): Rule {
     name,
     afterError: reset,
     says: ['these settings must not change what a query returns.'],
-    // Without its optimizers, an ASOF join of which no column is used ends the process of DuckDB 1.5.6.
+    // With its optimizers off, DuckDB 1.5.6 crashes on an ASOF join none of whose columns are used.
     question: ({ sql, isDetermined }) =>
       isDetermined && !/\bASOF\b/i.test(sql) ? [sql, set, sql, reset].join(';\n') : undefined,
     wrongIn: (answers, question) => {
@@ -46,7 +49,7 @@ function underSettings(name: string, set: string, reset: string): Rule {
       const [sql = ''] = texts
       const [first, other] = [answers[0], answers[texts.lastIndexOf(sql)]]
       if (first?.kind !== 'rows') return undefined
-      // Without optimizers a value may be computed that nobody needs, so any other error can be right.
+      // With optimizers off, unused values may be evaluated, so any other error can be legitimate.
       if (other?.kind === 'error' && other.errorClass === 'internal')
         return {
           code: 'setting-causes-error',

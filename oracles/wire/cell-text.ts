@@ -9,10 +9,13 @@ import { typeText } from './columns.js'
 
 export type CellReader = (cell: string) => string
 
-/** The readers for the same column of both answers; undefined where its text and binary values cannot be compared. */
+/**
+ * The readers for the same column of both results. Undefined if its text and binary values cannot
+ * be compared.
+ */
 export type CellReaders = readonly [left: CellReader, right: CellReader] | undefined
 
-/** Text is compared with binary by value, if the binary form of the column's type is known. */
+/** Compares text with binary by value, if the binary format of the column's type is known. */
 export function cellReaders(left: Rows, right: Rows, at: number): CellReaders {
   const [one, other] = [formatOf(left.columns[at]), formatOf(right.columns[at])]
   if (one === other)
@@ -25,7 +28,7 @@ export function cellReaders(left: Rows, right: Rows, at: number): CellReaders {
     : undefined
 }
 
-/** The rows of a COPY have no types, so the same bytes may have been decoded in another way. */
+/** COPY rows have no types, so the same bytes may have been decoded differently. */
 function textReaders(left: Column | undefined, right: Column | undefined): CellReaders {
   if (!left || !right || typeText(left.type) === typeText(right.type)) return [asIs, asIs]
   return [(cell) => sentText(cell, left.type), (cell) => sentText(cell, right.type)]

@@ -1,7 +1,7 @@
 import { type Column, type DeclaredType, typeName } from '../../src/building-blocks.js'
 import { type FirstDifference, firstDifference } from './first-difference.js'
 
-/** Whether cells are text or binary is ignored. */
+/** Compares column names and types, ignoring whether cells are text or binary. */
 export function partedColumns(
   left: readonly Column[],
   right: readonly Column[],

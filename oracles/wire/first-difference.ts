@@ -15,7 +15,7 @@ export const CODES = {
   status: 'wrong-status',
 } as const satisfies Record<string, MismatchCode>
 
-/** The first difference between two answers to the same statement. Both values are ready to print. */
+/** The first difference between two results of the same statement. Both values are ready to print. */
 export interface FirstDifference {
   readonly mismatch: keyof typeof CODES
   readonly summary: string

@@ -18,7 +18,7 @@ export interface DeliveredStatement {
   readonly label: string
 }
 
-/** One statement that was sent in several ways; all answers are compared with the first. */
+/** One statement sent in several protocol modes. Every result is compared with the first. */
 export interface DeliveryGroup {
   readonly first: DeliveredStatement
   readonly others: readonly DeliveredStatement[]
@@ -37,7 +37,7 @@ export function groupsOf(evidence: Evidence): readonly DeliveryGroup[] {
   })
 }
 
-/** One step with its recorded answer; undefined where the history ends before it. */
+/** Returns a step with its recorded result, or undefined if the history ends before it. */
 export function sentAt(
   { plan }: Evidence,
   history: History,

@@ -19,7 +19,10 @@ import { compareRowsOf, type DeliveryRowRules } from './same-rows.js'
 
 const FEATURE_NOT_SUPPORTED = '0A000'
 
-/** Compares the answers to one statement that was sent in two ways: every outcome, then the transaction status. */
+/**
+ * Compares the results of one statement sent in two protocol modes: every outcome, then the
+ * transaction status.
+ */
 export function compareSent(
   first: DeliveredStatement,
   other: DeliveredStatement,
@@ -52,7 +55,7 @@ export function isRefused({ record }: DeliveredStatement): boolean {
 export interface DeliveryPair {
   readonly first: DeliveredStatement
   readonly other: DeliveredStatement
-  /** The index of the answer, for a text with several statements. */
+  /** The index of the result within a multi-statement text. */
   readonly answer: number
 }
 
@@ -109,12 +112,15 @@ function compareRows(left: Rows, right: Rows, pair: DeliveryPair): AnswerCompari
   return { firstDifference: partedTag(left, right, pair) ?? counts, ignored: compared.ignored }
 }
 
-/** The largest number of rows in the first page, if no further page was fetched. */
+/** Returns the page size if only the first page was fetched. */
 function pageOf({ statement: { wire } }: DeliveredStatement): number | undefined {
   return wire?.abandon ? wire.fetchRows : undefined
 }
 
-/** The comparison that the workload gives, or else one derived from the SQL and the first answer. */
+/**
+ * Returns the comparison that the workload specifies, or else one derived from the SQL and the
+ * first result.
+ */
 function rulesOf(pair: DeliveryPair, rows: Rows): Omit<DeliveryRowRules, 'pageRows'> {
   const both = [pair.first, pair.other].map(({ statement, record }) => {
     const own = record.outcomes.length > 1 ? splitStatements(statement.sql)[pair.answer]?.text : ''

@@ -14,7 +14,10 @@ import type { AnswerComparison } from './first-difference.js'
 
 export interface DeliveryRowRules {
   readonly rows: Comparison['rows']
-  /** The other answer is only a page of so many rows of the first answer: its first ones if the order is determined. */
+  /**
+   * The other result is only one page of this many rows. If the order is determined, they must be
+   * the first rows.
+   */
   readonly pageRows?: number
   /** Columns with a rule other than an exact comparison are ignored. */
   readonly columns?: readonly ColumnRule[]
@@ -91,7 +94,7 @@ function line(row: Row): string {
   return row.map((cell) => cell ?? 'NULL').join(' | ')
 }
 
-/** The most rows of an answer that a finding shows. */
+/** The maximum number of rows shown per result in a finding. */
 const ROWS_SHOWN_MAX = 20
 
 function firstDifference(

@@ -9,8 +9,9 @@ import { type DeliveredStatement, sentAt } from './groups.js'
 import { compareSent } from './same-answer.js'
 
 /**
- * Why two steps with the same `@same` name may have different answers; undefined if they must agree. A reduction or a rerun may
- * leave out a write before one of them. The answers of the reference show that; without them, the writes before both are compared.
+ * Explains why two steps with the same `@same` label may have different results, or returns
+ * undefined if they must agree. Reduction or a rerun may have removed a write before one of them.
+ * The reference's results reveal that. Without them, the writes before each step are compared.
  */
 export function whyUnlike(
   evidence: Evidence,
@@ -26,7 +27,7 @@ export function whyUnlike(
   return first === other ? undefined : 'they follow different writes'
 }
 
-/** What is committed before a step, and what the open transaction of its session has done. */
+/** Lists the writes committed before a step, and those of its session's open transaction. */
 function writesBefore({ plan, subject }: Evidence, sent: DeliveredStatement): readonly string[] {
   const committed: string[] = []
   const open = new Map<string, string[]>()

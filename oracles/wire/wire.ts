@@ -20,12 +20,12 @@ export const wire = defineOracle({
   summary:
     'The subject keeps to the protocol, and answers a statement alike however it is sent: columns, types, rows, counts, tags, errors, status.',
   judgesSubjectAlone: true,
-  // It notices a lost row only where the statement was sent in two ways.
+  // It notices a lost row only if the statement was sent in two protocol modes.
   mayMissCanary: true,
   judge: (evidence, profile) => judgeWire(evidence, profile),
 })
 
-/** Protocol violations come first: what a server answers after one means little. */
+/** Protocol violations come first, because responses after one are unreliable. */
 function judgeWire(evidence: Evidence, profile: Profile): Verdict {
   const violation = firstViolation(evidence) ?? firstWithoutSqlstate(evidence)
   if (violation) return violation
@@ -43,7 +43,7 @@ function judgeWire(evidence: Evidence, profile: Profile): Verdict {
   return verdictOf(inOrder, distinctIgnored(ignored))
 }
 
-/** Why the answers to two ways of sending are not compared. */
+/** Explains why the results of two protocol modes are not compared. Returns undefined if they are. */
 function leftOut(
   { first, others }: DeliveryGroup,
   other: DeliveredStatement,
@@ -60,7 +60,10 @@ function leftOut(
   return { what: 'a way to send', because: `the endpoint does not support ${delivery} here` }
 }
 
-/** A later success proves nothing: after DDL, a stale prepared statement may be refused until it is parsed again. */
+/**
+ * Only an earlier success counts: after DDL, a stale prepared statement may be rejected until it is
+ * parsed again.
+ */
 function hasAccepted(all: readonly DeliveredStatement[], refused: DeliveredStatement): boolean {
   const parameters = refused.statement.params.length
   return all.some(
@@ -91,7 +94,7 @@ function firstViolation({ subject }: Evidence): Mismatch | undefined {
   return undefined
 }
 
-/** An error without SQLSTATE is a violation, because clients tell errors apart by it. */
+/** An error without SQLSTATE is a violation, because clients use it to distinguish errors. */
 function firstWithoutSqlstate({ subject }: Evidence): Mismatch | undefined {
   for (const { stepIndex, outcomes } of subject.records) {
     const failure = outcomes.find((outcome) => outcome.kind === 'error' && outcome.lacksSqlstate)

@@ -18,7 +18,10 @@ WHERE NOT EXISTS (SELECT 1 FROM ge_lives l WHERE l.table_id = i.table_id)`,
   }),
 ]
 
-/** The names of these columns differ between versions. `{T}` is the table's name and `{t}` the id of its lake table. */
+/**
+ * Aliases the leading columns, whose names differ between versions. `{T}` is the table's name and
+ * `{t}` the id of its lake table.
+ */
 export const ROWS = '{M}{T} r(ge_id, ge_begin, ge_end)'
 
 export const INLINED_ROWS: readonly Invariant[] = [

@@ -3,7 +3,10 @@ import { type Invariant, invariant } from '../invariant.js'
 const INTEGERS = `('int8', 'int16', 'int32', 'int64', 'uint8', 'uint16', 'uint32')`
 const NESTED = `('struct', 'list', 'map', 'variant', 'geometry', 'interval')`
 
-/** A statistic as a number; NULL if it is not a whole one of at most 18 digits, so that no cast fails. */
+/**
+ * Casts a statistic to BIGINT. Yields NULL unless it is an integer of at most 18 digits, so that
+ * the cast cannot fail.
+ */
 function whole(text: string): string {
   return `CASE WHEN ${text} ~ '^-?[0-9]{1,18}$' THEN CAST(${text} AS BIGINT) END`
 }

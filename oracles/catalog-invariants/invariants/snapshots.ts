@@ -1,7 +1,7 @@
 import { type Invariant, invariant } from '../invariant.js'
 
 const QUOTED = '"([^"]|"")*"'
-// A schema of specification 1.1 may be in another, and is written with the names of all that it is in.
+// In specification 1.1, schemas can be nested, and a schema is written with its full path.
 const CREATED = `created_schema:${QUOTED}([.]${QUOTED})*|created_(table|view|scalar_macro|table_macro):${QUOTED}([.]${QUOTED})+`
 const DROPPED = 'dropped_(schema|table|view|scalar_macro|table_macro)'
 const DATA = 'inserted_into_table|deleted_from_table|inlined_insert|inlined_delete|inline_flush'

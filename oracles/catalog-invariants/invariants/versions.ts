@@ -3,7 +3,10 @@ import { type Invariant, invariant } from '../invariant.js'
 const THING = `concat(kind, ' ', id, CASE WHEN part = 0 THEN '' ELSE concat(' column ', part) END,
 CASE WHEN key = '' THEN '' ELSE concat(' ', key) END`
 
-/** Comparing each version with the next one is enough: any overlap also shows between two neighbours. */
+/**
+ * Comparing each version with the next is enough, because any overlap also appears between two
+ * adjacent versions.
+ */
 export const VERSIONS: readonly Invariant[] = [
   invariant('V1', {
     says: 'a version begins at a snapshot from 0 to the newest, and ends later than it begins and not behind the newest',
