@@ -1,4 +1,7 @@
-/** What workloads and oracles are made of; they import nothing else of src/. docs/extending.md describes these names. */
+/**
+ * The API for workloads and oracles, which import nothing else from src/. docs/extending.md
+ * describes these names.
+ */
 
 export { defineWorkload } from './generate/define.js'
 export type { Dice } from './generate/dice.js'
@@ -15,7 +18,7 @@ export { agree, type Mismatch, type Oracle, type Verdict } from './model/verdict
 export type { Workload, WorkloadContext } from './model/workload.js'
 export { wireCanonical } from './values/postgres/wire-canonical.js'
 
-/** @internal For goldeneye's own workloads, and for programs that exist already: generating plans. */
+/** @internal Plan generation, for the built-in workloads and for backward compatibility. */
 
 export { parseCase } from './cases/case-file.js'
 export { printDelivery } from './cases/wire-form.js'
@@ -36,7 +39,7 @@ export { addStorage, withStorage } from './generate/storage/with-storage.js'
 export * from './generate/table.js'
 export * from './generate/writer.js'
 
-/** @internal The same for oracles: judging answers. */
+/** @internal Judging results, for the built-in oracles and for backward compatibility. */
 
 export {
   type AnsweredWrite,
@@ -75,7 +78,7 @@ export { type StatementOf, type Transaction, transactionsIn } from './judge/tran
 export { type AnswerPlace, comparisonAt } from './judge/unrepeated.js'
 export { type ClientWait, latestOf, percentile, waitsForAnother, waitsOf } from './judge/waits.js'
 
-/** @internal What plans, answers and targets are. */
+/** @internal The model: plans, results and targets. */
 
 export type { AllowedPart, AllowedRows, AllowedValues } from './model/allowed-rows.js'
 export * from './model/case.js'

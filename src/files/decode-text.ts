@@ -3,13 +3,16 @@ import { wordTable } from '../model/word-table.js'
 import { unpack } from './unpack.js'
 
 export interface DecodeOptions {
-  /** The encoding as the user named it; it wins over what the file says. */
+  /** The encoding that the user specified. It overrides what the file declares. */
   readonly encoding?: string
-  /** What to do about a file whose encoding cannot be told. */
+  /** The error hint for a file whose encoding cannot be detected. */
   readonly next?: string
 }
 
-/** Unpacks and decodes UTF-8 and UTF-16. Another encoding has to be named: a wrong guess would change values unseen. */
+/**
+ * Unpacks a file and decodes UTF-8 or UTF-16. Any other encoding must be specified or declared,
+ * because a wrong guess would silently change values.
+ */
 export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptions = {}): string {
   const plain = unpack(bytes, name)
   const text = options.encoding
@@ -18,7 +21,7 @@ export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptio
   return withUnixLineEnds(text.replace(/^\ufeff/, ''))
 }
 
-/** How to read a file piece by piece that begins with these bytes, which are not compressed. Throws UsageError. */
+/** Selects the encoding for streaming a file, given its first uncompressed bytes. Throws UsageError. */
 export function encodingOf(first: Uint8Array, { encoding }: DecodeOptions = {}): string {
   return encoding ? labelOf(encoding) : (utf16Of(first) ?? 'utf-8')
 }
@@ -39,10 +42,13 @@ function begins(bytes: Uint8Array, mark: readonly number[]): boolean {
   return mark.every((byte, index) => bytes[index] === byte)
 }
 
-/** How many bytes are looked at to recognize UTF-16 without a byte-order mark. */
+/** The number of bytes sampled to detect UTF-16 without a byte order mark. */
 const SAMPLE_BYTES = 2000
 
-/** Almost every second byte of a UTF-16 file with SQL or JSON is zero; a UTF-8 file has hardly any. */
+/**
+ * Detects UTF-16. In SQL or JSON, almost every second byte is then zero, while UTF-8 has hardly any
+ * zero bytes.
+ */
 function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   if (begins(bytes, [0xff, 0xfe])) return 'utf-16le'
   if (begins(bytes, [0xfe, 0xff])) return 'utf-16be'
@@ -74,7 +80,7 @@ function decodeAs(bytes: Uint8Array, label: string, name: string): string {
   )
 }
 
-/** Names of PostgreSQL that differ from those of the web's encoding standard, which TextDecoder knows. */
+/** PostgreSQL encoding names that differ from the WHATWG labels that TextDecoder knows. */
 const POSTGRES_NAMES = wordTable<string>({
   unicode: 'utf-8',
   win: 'windows-1251',
@@ -94,7 +100,10 @@ const POSTGRES_NAMES = wordTable<string>({
   uhc: 'euc-kr',
 })
 
-/** The label for TextDecoder of `WIN1252`, `LATIN1`, `cp1250`, `EUC_JP`, ... Throws UsageError. */
+/**
+ * Converts a name such as `WIN1252`, `LATIN1`, `cp1250` or `EUC_JP` to a TextDecoder label. Throws
+ * UsageError.
+ */
 function labelOf(encoding: string): string {
   const plain = encoding.toLowerCase().replaceAll(/[\s_-]/g, '')
   const page = /^(?:win|cp|windows)(125\d|874)$/.exec(plain)?.[1]
@@ -111,7 +120,7 @@ function labelOf(encoding: string): string {
 
 const DECLARED = /^[ \t]*(?:\\encoding|set\s+client_encoding\s*(?:=|to))\s*'?([\w-]+)'?\s*;?\s*$/im
 
-/** The encoding that a dump or a psql script names for itself; undefined for UTF-8. */
+/** Returns the encoding that a dump or psql script declares, or undefined if it declares none or UTF-8. */
 export function declaredEncoding(text: string): string | undefined {
   const name = DECLARED.exec(text)?.[1]
   if (name === undefined || /^(?:utf-?8|unicode|sql_ascii)$/i.test(name)) return undefined
@@ -120,7 +129,10 @@ export function declaredEncoding(text: string): string | undefined {
 
 const LINE_FEED = 0x0a
 
-/** Counted from 1. No character of UTF-8 but the line feed itself contains its byte. */
+/**
+ * Returns the 1-based number of the first line that is not valid UTF-8. Splitting is safe because
+ * no multibyte character contains the line feed byte.
+ */
 export function firstBrokenLine(bytes: Uint8Array): number {
   let line = 1
   for (let start = 0; start < bytes.length; line += 1) {
@@ -132,7 +144,10 @@ export function firstBrokenLine(bytes: Uint8Array): number {
   return line
 }
 
-/** Only where every line ends as on Windows: a single CR LF among others belongs to a value. */
+/**
+ * Converts line endings to LF. CR LF is converted only if every line uses it, because an isolated
+ * one is part of a value.
+ */
 export function withUnixLineEnds(text: string): string {
   if (!text.includes('\r')) return text
   if (!text.includes('\n')) return text.replaceAll('\r', '\n')

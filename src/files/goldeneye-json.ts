@@ -12,7 +12,7 @@ export interface GoldeneyeFile {
   readonly writtenBy: string
 }
 
-/** The JSON of such a file. Throws UsageError if it is none, or of a later version. */
+/** Reads such a file. Throws UsageError if it is of a different kind or has a newer format. */
 export function readGoldeneyeJson(path: string, file: GoldeneyeFile): unknown {
   const json = parseJson(readText(path, file), path, file)
   const said = (json as { readonly goldeneye?: unknown } | null)?.goldeneye
@@ -28,7 +28,7 @@ export function readGoldeneyeJson(path: string, file: GoldeneyeFile): unknown {
   )
 }
 
-/** JSON with a line for each entry of objects down to `depth`, so that a change of the file can be read. */
+/** Prints JSON with one line per object entry down to `depth`, to keep diffs readable. */
 export function printByLine(value: unknown, depth: number, indent = ''): string {
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value)
   const entries = isObject && depth > 0 ? Object.entries(value) : []
@@ -40,7 +40,7 @@ export function printByLine(value: unknown, depth: number, indent = ''): string 
   return `{\n${lines.join(',\n')}\n${indent}}`
 }
 
-/** Where a file says something else than it may, in words. The place is a path of members, or nothing. */
+/** Formats a schema validation issue, prefixed by its property path if it has one. */
 export function issueInWords(issue: {
   readonly path: readonly PropertyKey[]
   readonly message: string
@@ -48,7 +48,7 @@ export function issueInWords(issue: {
   return issue.path.length === 0 ? issue.message : `${issue.path.join('.')}: ${issue.message}`
 }
 
-/** The error for a file that cannot be used. It says how to get one that can. */
+/** Builds the error for an unusable file, with a hint on how to create a valid one. */
 export function refusedFile(message: string, { writtenBy }: GoldeneyeFile): UsageError {
   return new UsageError(message, `write one with ${writtenBy}`)
 }

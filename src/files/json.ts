@@ -1,13 +1,19 @@
 import JSON5 from 'json5'
 import { NESTING_MAX } from '../model/limits.js'
 
-/** As JSON.parse, for texts of others: what is nested without end would overflow the stack of whoever uses the value. */
+/**
+ * JSON.parse for untrusted input. Rejects deep nesting, which would overflow the stack of code that
+ * walks the value.
+ */
 export function parseJson(text: string): unknown {
   refuseDeep(text)
   return JSON.parse(text)
 }
 
-/** The same for files that people edit, as JSON5: with comments and last commas. Its error has a `lineNumber`. */
+/**
+ * Like `parseJson`, but accepts JSON5 (comments, trailing commas) for files that users edit. Its
+ * error has a `lineNumber`.
+ */
 export function parseEditedJson(text: string): unknown {
   refuseDeep(text)
   try {
@@ -17,7 +23,7 @@ export function parseEditedJson(text: string): unknown {
   }
 }
 
-/** What is wrong with a text that one of the parsers has refused, and where. It repeats nothing of the text. */
+/** Describes why parsing failed and where, without quoting the text. */
 export function whyNoJson(error: unknown): string {
   if (error instanceof NestedDeep) return `is nested more than ${NESTING_MAX} levels deep`
   const { lineNumber: line } = error as { readonly lineNumber?: number }

@@ -1,4 +1,7 @@
-/** The engine keeps a long text as long as a part of it is used, so a remembered name could keep megabytes. */
+/**
+ * Copies a string. V8 keeps a whole string alive while a slice of it is in use, so one stored name
+ * could retain megabytes.
+ */
 export function ownCopy(text: string): string {
   return Buffer.from(text, 'utf16le').toString('utf16le')
 }

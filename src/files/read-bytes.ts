@@ -9,7 +9,10 @@ import {
 } from 'node:fs'
 import { UsageError } from '../model/errors.js'
 
-/** Throws UsageError for what is too long, and for pipes and devices, which may never end; else the system's error. */
+/**
+ * Reads a file. Throws UsageError if it is too large, or if it is a pipe or device, which might
+ * never end. System errors are passed on.
+ */
 export function readBytes(path: string, bytesMax: number): Buffer {
   const facts = statSync(path)
   refuseEndless(path, facts)
@@ -17,7 +20,7 @@ export function readBytes(path: string, bytesMax: number): Buffer {
   return facts.isFile() && facts.size > 0 ? readFileSync(path) : readUpTo(path, bytesMax)
 }
 
-/** The same for a stream, such as standard input. */
+/** Like `readBytes`, for a stream such as standard input. */
 export async function collectBytes(
   chunks: AsyncIterable<Buffer | string>,
   name: string,
@@ -49,7 +52,10 @@ export function whyUnreadable(error: unknown): string {
   return WORDS[code] ?? `this file cannot be read (${code})`
 }
 
-/** What a shell gives for `<(...)` and for standard input is read, although it is a pipe or a device. */
+/**
+ * The paths that a shell passes for `<(...)` and standard input. They are allowed even though they
+ * are pipes or devices.
+ */
 const OF_SHELL = /^\/(?:dev\/(?:stdin|null|fd\/\d+)|proc\/self\/fd\/\d+)$/
 
 function refuseEndless(path: string, facts: Stats): void {
@@ -70,7 +76,7 @@ function refuseLong(name: string, bytes: number, bytesMax: number): void {
   )
 }
 
-/** For pipes, and for files of /proc, which have no size. */
+/** Reads a pipe or a /proc file, whose size is unknown. */
 function readUpTo(path: string, bytesMax: number): Buffer {
   const file = openSync(path, 'r')
   try {

@@ -15,14 +15,17 @@ import {
   SIGNATURE_BYTES,
 } from './unpack.js'
 
-/** The approximate number of characters that are read at once. */
+/** The approximate number of characters per piece. */
 export const PIECE_LENGTH = 4 * 1024 * 1024
 
 const CHUNK_BYTES = 256 * 1024
 
 type Decoder = InstanceType<typeof TextDecoder>
 
-/** Reads a file of any size as whole lines, decoded as by decodeText. Throws UsageError with the line. */
+/**
+ * Streams a file of any size in pieces of whole lines, decoded like decodeText. Throws UsageError
+ * with the line number.
+ */
 export async function* streamText(
   path: string,
   options: DecodeOptions & { readonly pieceLength?: number } = {},
@@ -64,7 +67,7 @@ export async function* streamText(
   if (rest !== '') yield { text: cut(rest, rest.length), bytesRead: source.bytesRead() }
 }
 
-/** The error for a line or record that is longer than what is read from a stream. */
+/** Builds the error for a line or record that exceeds the streaming limit. */
 export function tooLong(place: string): UsageError {
   return new UsageError(
     `${place}: what begins here is longer than ${limitText(TEXT_LENGTH_MAX)} characters, which is the limit for one statement of a large file.`,

@@ -4,12 +4,15 @@ import { isTextual } from '../types/opaque-types.js'
 import { elementText, listText, mapText, structText } from './canonical.js'
 import { TextScanner } from './text/text-scanner.js'
 
-/** What contains an element. DuckDB writes JSON unquoted in a list and quoted everywhere else. */
+/**
+ * The kind of value that contains an element. DuckDB writes JSON unquoted in a list and quoted
+ * everywhere else.
+ */
 export type ElementContainer = 'list' | 'other'
 
 /** Functions that build a new text from the texts of a value's parts. */
 export interface CanonicalValueFold {
-  /** For a value without accessible parts: scalars, and types that are compared as a whole. */
+  /** Handles values without accessible parts: scalars, and types that are compared as a whole. */
   readonly leaf: (cell: string, type: DuckType) => string
   readonly element: (cell: Cell, type: DuckType, inside: ElementContainer) => string
   readonly list: (elements: readonly string[]) => string
@@ -20,7 +23,7 @@ export interface CanonicalValueFold {
 /** The name of a struct field or the key of a map entry, and the text of its value. */
 export type KeyedValue = readonly [key: string, value: string]
 
-/** Builds the canonical text again. Folds that change only some values are based on it. */
+/** The identity fold, which rebuilds the canonical text. Other folds override parts of it. */
 export const CANONICAL_FOLD: CanonicalValueFold = {
   leaf: (cell) => cell,
   element: elementText,
@@ -29,7 +32,7 @@ export const CANONICAL_FOLD: CanonicalValueFold = {
   struct: structText,
 }
 
-/** Rebuilds a canonical cell with `fold`, the innermost parts first. A text that is not canonical stays as it is. */
+/** Rebuilds a canonical cell with `fold`, innermost parts first. Non-canonical text is returned unchanged. */
 export function foldCanonical(cell: Cell, type: DuckType, fold: CanonicalValueFold): Cell {
   if (cell === null) return null
   if (!isNested(type)) return fold.leaf(cell, type)
@@ -43,17 +46,17 @@ function isNested(type: DuckType): boolean {
 
 /** How nested values are written. */
 export interface NestedSyntax {
-  /** A NULL, and not the beginning of a text. */
+  /** Matches a NULL, but not a string that merely starts with it. */
   readonly null: RegExp
   /** A scalar without quotes, which ends at the next delimiter. */
   readonly bare: RegExp
   readonly quote: '"' | "'"
   readonly unquoted: (quoted: string) => string
-  /** Between the key and the value of a map's entry. */
+  /** The separator between a map entry's key and value. */
   readonly arrow: string
   /** Whether a struct without names is written as `(1, x)`. */
   readonly hasTuples: boolean
-  /** What may stand around a delimiter, where the syntax does not fix that. */
+  /** The optional whitespace around delimiters. If absent, spacing must match exactly. */
   readonly spaces?: RegExp
 }
 
@@ -66,12 +69,12 @@ const CANONICAL: NestedSyntax = {
   hasTuples: false,
 }
 
-/** A fold in which a text may turn out to be no value of its type. */
+/** A fold whose `leaf` returns undefined for text that is not a valid value of its type. */
 type NestedFold = Omit<CanonicalValueFold, 'leaf'> & {
   readonly leaf: (cell: string, type: DuckType) => string | undefined
 }
 
-/** Splits the text of a nested value, and rebuilds it with `fold`. Undefined for a text that is written otherwise. */
+/** Parses a nested value and rebuilds it with `fold`. Undefined if the text does not follow the syntax. */
 export function foldNested(
   text: string,
   type: DuckType,
@@ -83,7 +86,7 @@ export function foldNested(
   return reader.isAtEnd ? folded : undefined
 }
 
-/** Every method returns undefined if the text has another form. */
+/** Every method returns undefined if the text does not follow the syntax. */
 class NestedReader extends TextScanner {
   constructor(
     text: string,
@@ -152,7 +155,10 @@ class NestedReader extends TextScanner {
     return value === undefined ? undefined : [key, value]
   }
 
-  /** Fields in another order than the type's are accepted and keep their order, so that the difference shows. */
+  /**
+   * Fields may be in a different order than in the type. They keep that order, so that the
+   * difference is reported.
+   */
   private namedField(remaining: Field[]): KeyedValue | undefined {
     const name = this.scalar()
     if (!this.skips(': ')) return undefined

@@ -4,7 +4,7 @@ import { INTEGERS, SCALAR_SPELLINGS } from '../types/sql-types.js'
 import { closingQuote } from './text/text-scanner.js'
 
 /**
- * The canonical text of a value: one text for one value, and no other value of its type has it.
+ * Canonical text: within a type, each value has exactly one text and each text exactly one value.
  *
  * | type | canonical text |
  * |---|---|
@@ -28,8 +28,8 @@ import { closingQuote } from './text/text-scanner.js'
  * | UNION, VARIANT, GEOMETRY, unknown types, and what holds one | `?` and DuckDB's text in quotes (see opaque-types.ts), |
  * | | then the tags of UNIONs and the types of VARIANTs in the order of the text: `?"[1, x]" as "a", "b"` |
  *
- * Inside of nested values NULL is `NULL`, numbers and booleans are bare, everything else is quoted as JSON does it.
- * SQL's NULL itself is null.
+ * Inside nested values, NULL is `NULL`, numbers and booleans are bare, and everything else is JSON-quoted.
+ * A top-level SQL NULL is JavaScript's null.
  */
 const QUOTED = new Set(['ENUM', ...SCALAR_SPELLINGS])
 for (const bare of [...INTEGERS, 'BOOLEAN', 'FLOAT', 'DOUBLE', '"NULL"']) QUOTED.delete(bare)
@@ -57,7 +57,7 @@ export function mapText(entries: readonly (readonly [key: string, value: string]
   return `{${entries.map(([key, value]) => `${key} => ${value}`).join(', ')}}`
 }
 
-/** Marks a text whose value is not determined by the text, or whose type is unknown here. */
+/** Marks a text that does not fully determine its value, or whose type goldeneye does not know. */
 export function rawText(text: string, tags: readonly string[] = []): string {
   const marked = `?${JSON.stringify(text)}`
   return tags.length === 0 ? marked : `${marked}${BEFORE_TAGS}${tags.join(', ')}`
@@ -65,7 +65,10 @@ export function rawText(text: string, tags: readonly string[] = []): string {
 
 const BEFORE_TAGS = ' as '
 
-/** The original text in what rawText has marked, without tags; undefined for other canonical texts. */
+/**
+ * Extracts the original text, without tags, from the output of rawText. Undefined for other
+ * canonical texts.
+ */
 export function textInRaw(canonical: string): string | undefined {
   const end = endOfRaw(canonical)
   return end < 0 ? undefined : (JSON.parse(canonical.slice(1, end)) as string)

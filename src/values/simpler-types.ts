@@ -8,7 +8,7 @@ interface TypedCell {
 
 const INTEGERS = ['INTEGER', 'BIGINT', 'HUGEINT']
 
-/** Other types that could hold the same value and that a reader knows better; the best known comes first. */
+/** More familiar types that might hold the same value, the most familiar first. */
 const SIMPLER: Readonly<Record<string, readonly string[]>> = {
   TINYINT: INTEGERS,
   SMALLINT: INTEGERS,
@@ -28,7 +28,10 @@ const SIMPLER: Readonly<Record<string, readonly string[]>> = {
   BIT: ['VARCHAR'],
 }
 
-/** Guesses: dates and times as TIMESTAMP, numbers as INTEGER, texts as VARCHAR. A query with a wrong one fails. */
+/**
+ * Suggests simpler types for a value: TIMESTAMP for dates and times, INTEGER for numbers, VARCHAR
+ * for strings. These are guesses, and a query with a wrong one simply fails.
+ */
 export function simplerTypes(cell: Cell, type: string): readonly TypedCell[] {
   const key = typeKey(parseDuckType(type))
   const moment = momentOf(cell, key)
@@ -37,7 +40,10 @@ export function simplerTypes(cell: Cell, type: string): readonly TypedCell[] {
   return (SIMPLER[key] ?? []).map((simpler) => ({ cell, type: simpler }))
 }
 
-/** A date at midnight, and a time on 2000-01-01; undefined for other types and for TIMESTAMP itself. */
+/**
+ * Converts a date (at midnight) or a time (on 2000-01-01) to a timestamp. Undefined for other types
+ * and for TIMESTAMP itself.
+ */
 function momentOf(cell: Cell, key: string): Cell | undefined {
   if (key === 'TIMESTAMP' || !/^(?:DATE|TIME)/.test(key)) return undefined
   if (cell === null || /infinity/.test(cell)) return cell
@@ -46,7 +52,10 @@ function momentOf(cell: Cell, key: string): Cell | undefined {
   return `2000-01-01 ${cell.replace(/[+-][\d:]+$/, '')}`
 }
 
-/** A list of numbers behaves like the original wherever only the list itself matters. NULL stays NULL. */
+/**
+ * Replaces a list's elements with their positions, for bugs that depend only on the list's shape.
+ * NULLs are kept.
+ */
 function numbered(cell: Cell): Cell {
   if (cell === null || cell === '[]') return cell
   const elements = cell.slice(1, -1).split(', ')

@@ -7,7 +7,10 @@ const NUMBER = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 const WORD = /true|false|null/y
 const SPACE = /[ \t\r\n]*/y
 
-/** Without spaces, with sorted keys, the last of duplicates, and exact numbers. Other texts stay as they are. */
+/**
+ * Normalizes JSON: removes whitespace, sorts keys, keeps the last duplicate key, and writes numbers
+ * in one exact form. Invalid JSON is returned unchanged.
+ */
 export function jsonValue(text: string): string {
   const reader = new JsonReader(text)
   const value = reader.value(0)

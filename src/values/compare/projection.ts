@@ -10,18 +10,18 @@ import { misreadValue, unreadable } from '../postgres/column-reader.js'
 import { doubleText } from '../text/number-text.js'
 import { jsonValue } from './json-value.js'
 
-/** Reduces a cell to what remains after a loss, so that cells which differ only by the loss become equal. */
+/** Applies a projection to a cell, so that cells that differ only in the lost information become equal. */
 export function project(cell: Cell, type: DuckType, as: Projection): Cell {
   return cell === null ? null : projectCell(cell, type, { as, hits: everywhere })
 }
 
-/** A loss that affects a column, because the endpoint loses something of a type in it. */
+/** A loss that applies to a column's type, or to a type nested in it. */
 export interface ColumnLoss extends Loss {
-  /** The type that is affected, by its key in a profile. It is the column's type or a type nested in it. */
+  /** The affected type, by its key in a profile. */
   readonly of: string
 }
 
-/** What an endpoint loses of a column's type and of the types nested in it. */
+/** Lists what an endpoint loses from a column's type and the types nested in it. */
 export function lossesOf(type: DuckType, types: Profile['types']): readonly ColumnLoss[] {
   const found = new Map<string, ColumnLoss>()
   const visit = (inner: DuckType): void => {
@@ -34,7 +34,10 @@ export function lossesOf(type: DuckType, types: Profile['types']): readonly Colu
   return [...found.values()]
 }
 
-/** Like `project`, but for a single type: other values in a nested value are not changed. */
+/**
+ * Like `project`, but only changes values of the loss's type. Other parts of a nested value stay as
+ * they are.
+ */
 export function projectLoss(cell: Cell, type: DuckType, loss: ColumnLoss): Cell {
   if (cell === null) return null
   const hits = (inner: DuckType) => typeKey(inner) === loss.of
@@ -48,7 +51,7 @@ interface Work {
 
 const everywhere = () => true
 
-/** Replaces every value that is not NULL, if only that can be compared. */
+/** The `presence` projection replaces every non-NULL value with this. */
 const PRESENT = '*'
 
 function projectCell(cell: string, type: DuckType, { as, hits }: Work): Cell {

@@ -5,7 +5,7 @@ import { misreadValue } from '../postgres/column-reader.js'
 import { jsonValue } from './json-value.js'
 import { type ValueTree, valueTree } from './value-tree.js'
 
-/** Two numbers whose relative difference is smaller than this differ by rounding. */
+/** A relative difference below this counts as rounding. */
 const ROUNDING_SHARE_MAX = 1e-6
 
 function numberManner(left: string, right: string): string {
@@ -26,7 +26,7 @@ function numberClass(text: string): string {
   return text === '-0' ? '-0' : 'a number'
 }
 
-/** Whether two integers differ by a power of two, as when one was read with another sign or width. */
+/** Whether two integers differ by 2^8, 2^16, ..., as when one was read with the wrong signedness or width. */
 function isWrapped(left: string, right: string): boolean {
   if (!/^-?\d+$/.test(left) || !/^-?\d+$/.test(right)) return false
   const apart = BigInt(left) - BigInt(right)
@@ -41,7 +41,10 @@ function digitsOf(text: string): string {
     .replace(/^0+|0+$/g, '')
 }
 
-/** How one value differs from another, without the values, so that differences with one cause read the same. */
+/**
+ * How one value differs from another. It omits the values, so that differences with the same cause
+ * compare equal.
+ */
 export interface ValueDifference {
   /** The innermost type that differs, without parameters, such as `DECIMAL` or `TIMESTAMP`. */
   readonly type: string
@@ -51,7 +54,10 @@ export interface ValueDifference {
   readonly how: string
 }
 
-/** How the subject's canonical cell differs from the reference's. One that could not be decoded is named as such. */
+/**
+ * Classifies how the subject's canonical cell differs from the reference's, including cells that
+ * could not be decoded.
+ */
 export function valueDifferenceOf(reference: Cell, subject: Cell, type: DuckType): ValueDifference {
   const meant = subject === null ? undefined : misreadValue(subject, type)
   if (meant !== undefined && meant === reference)
@@ -118,7 +124,7 @@ function childrenOf(tree: ValueTree, type: DuckType): readonly Child[] {
   return []
 }
 
-/** Whether elements were lost, added or moved; undefined where only their values differ. */
+/** Describes whether elements were lost, added or reordered. Undefined if only their values differ. */
 function rearranged(ours: readonly Child[], theirs: readonly Child[]): string | undefined {
   const [left, right] = [ours, theirs].map((side) => side.map(({ value }) => JSON.stringify(value)))
   if (!left || !right) return undefined
@@ -154,7 +160,10 @@ function scalarManner(left: string, right: string, type: DuckType): string {
   return textManner(left, right)
 }
 
-/** Deliberately coarse, so that it does not depend on the length. An empty BLOB counts as a lost end. */
+/**
+ * Deliberately coarse, so that the result does not depend on the length. An empty BLOB counts as
+ * truncated.
+ */
 function textManner(left: string, right: string): string {
   if (right === '\\x' || left.startsWith(right)) return SYMPTOMS.truncated
   if (left.trim() === right) return 'spaces lost'
@@ -162,7 +171,7 @@ function textManner(left: string, right: string): string {
   return right.includes(left) ? 'something added' : 'another text'
 }
 
-/** The kind of a value that became something else. Special values have names of their own. */
+/** Classifies the expected value. Special values such as NULL, empty and infinity get their own names. */
 function classOf(cell: Cell, type: DuckType): string {
   if (cell === null) return 'NULL'
   if (cell === '' || cell === '[]' || cell === '{}' || cell === '\\x') return 'empty'
@@ -181,7 +190,7 @@ function isEmptyMark(cell: Cell): boolean {
   return isMark(cell) && /: $/.test(cell ?? '')
 }
 
-/** The first scalar type inside of a value that cannot be split into parts. */
+/** For a value that could not be parsed, returns the innermost element type and the containers around it. */
 function innermost(type: DuckType, inside: readonly string[] = []): Omit<ValueDifference, 'how'> {
   switch (type.id) {
     case 'LIST':
@@ -215,7 +224,10 @@ const MOMENT =
 
 const INTERVAL = /^(?<months>-?\d+) months (?<days>-?\d+) days (?<microseconds>-?\d+) microseconds$/
 
-/** The parts that differ, but not the digits of a fraction, because these depend on the value. */
+/**
+ * Names the parts of a date, time or interval that differ. It omits which fractional digits differ,
+ * because that depends on the value.
+ */
 export function timeDifference(left: string, right: string): string {
   const [one, other] = [partsOf(left), partsOf(right)]
   if (!one || !other) return `${momentClass(left)} became ${momentClass(right)}`

@@ -52,8 +52,10 @@ function timestampText(cell: string): string {
 }
 
 /**
- * DuckDB chooses the fewest digits that read back as the same float; on the border between two floats, or halfway
- * between two texts, those of the DOUBLE. For a few values from 1e8 on it prints all digits, which is not done here.
+ * Formats a FLOAT as DuckDB does, with the fewest digits that round-trip. If those digits are on
+ * the boundary between two floats, or the value is halfway between two texts, DuckDB uses the
+ * DOUBLE's digits. For a few values of 1e8 and above it prints all digits, which this function does
+ * not imitate.
  */
 function shortestFloat(value: number): string {
   if (value === 0) return doubleText(value)
@@ -72,12 +74,12 @@ function isBetween(value: number, short: number, count: number): boolean {
   return isOnBorder(value, short)
 }
 
-/** Whether a number lies exactly halfway between a 32-bit float and one of its neighbours. */
+/** Whether a number lies exactly halfway between a 32-bit float and one of its neighbors. */
 function isOnBorder(value: number, short: number): boolean {
   return short === (value + neighbour(value, 1)) / 2 || short === (value + neighbour(value, -1)) / 2
 }
 
-/** The next 32-bit float away from zero (1) or towards zero (-1). */
+/** The next 32-bit float away from zero (1) or toward zero (-1). */
 function neighbour(value: number, step: 1 | -1): number {
   const floats = new Float32Array([value])
   const bits = new Uint32Array(floats.buffer)
@@ -92,7 +94,7 @@ export function floatingText(shortest: string): string {
   return /[.e]/.test(text) ? text : `${text}.0`
 }
 
-/** Numbers with a greater exponent than `exponentMax` are written with it. */
+/** Uses scientific notation if the exponent is below -4 or above `exponentMax`. */
 export function floatText(shortest: string, exponentMax: number): string {
   const { sign, digits, exponent } = decimalDigits(shortest)
   if (exponent < -4 || exponent > exponentMax) {

@@ -4,8 +4,9 @@ import { fromScalar } from './from-scalar.js'
 import { geometryText } from './wkt.js'
 
 /**
- * What DuckDB 1.5 casts a value from node-api to, in UTC; but it prints the last TIMESTAMPTZ one millisecond late.
- * `tags` gets the tags of UNIONs and the types of VARIANTs in the order of the text, and `NULL` for a NULL among them.
+ * Formats a node-api value as DuckDB 1.5's cast to VARCHAR does in UTC, except that DuckDB prints
+ * the largest TIMESTAMPTZ one millisecond late. Appends UNION tags and VARIANT types to `tags` in
+ * text order, with `NULL` for a NULL value of those types.
  */
 export function duckdbText(
   value: unknown,
@@ -59,7 +60,7 @@ interface MapEntry {
 function opaqueText(value: unknown, type: DuckType, tags: string[]): string {
   switch (typeKey(type)) {
     case 'VARIANT': {
-      // Node-api names the type of a NULL in its own way.
+      // node-api calls the NULL type SQLNULL.
       const { value: inner, type: named = 'VARCHAR' } = value as { value: unknown; type?: unknown }
       const innerType = parseDuckType(String(named).replaceAll(/\bSQLNULL\b/g, '"NULL"'))
       tags.push(innerType.name)
@@ -88,7 +89,7 @@ function structText(value: unknown, fields: readonly Field[], tags: string[]): s
   return `{${fields.map(({ name }, at) => `${quoted(name)}: ${texts[at]}`).join(', ')}}`
 }
 
-/** Types that DuckDB never quotes inside of nested values. JSON is not quoted in lists only. */
+/** Types that DuckDB never quotes inside nested values. JSON is unquoted only in lists. */
 const NEVER_QUOTED = new Set(['LIST', 'ARRAY', 'STRUCT', 'MAP', 'UNION', 'VARIANT'])
 
 /** The text of a value inside of a list or another nested value: NULL, unquoted or quoted. */

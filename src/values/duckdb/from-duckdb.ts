@@ -6,7 +6,10 @@ import { elementText, listText, mapText, rawText, structText } from '../canonica
 import { duckdbText, structValues } from './duckdb-text.js'
 import { fromScalar, partOf } from './from-scalar.js'
 
-/** A struct from node-api is `{entries: {name: value}}`, or `{fields: [value]}` in the order of its type. */
+/**
+ * Converts a node-api value to canonical text. A struct arrives as `{entries: {name: value}}`, or
+ * as `{fields: [value]}` in type order.
+ */
 export function fromDuckDB(value: unknown, type: DuckType): Cell {
   if (value === null || value === undefined) return null
   if (isTextual(type)) {

@@ -14,7 +14,7 @@ import { decimalText, doubleText, floatText } from '../text/number-text.js'
 const DATE_INFINITY = 2_147_483_647
 const TIMESTAMP_INFINITY = 9_223_372_036_854_775_807n
 
-/** The canonical text of a scalar value from node-api, and of one that is compared as a whole by its text. */
+/** Converts a scalar node-api value to canonical text. A type without a reader is simply stringified. */
 export function fromScalar(value: unknown, type: DuckType): string {
   if (type.id === 'DECIMAL') return decimalText(bigintOf(value, 'value'), type.scale)
   return (SCALARS[type.name] ?? String)(value)

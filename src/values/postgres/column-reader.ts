@@ -9,12 +9,13 @@ import { misreadCheck } from './misread-text.js'
 
 type WireType = Extract<DeclaredType, { readonly kind: 'pg' }>
 
-/** The most bytes that are shown of a cell that cannot be decoded. */
+/** The maximum number of bytes shown for a cell that cannot be decoded. */
 const BYTES_SHOWN_MAX = 256
 
 /**
- * Converts the cells of a subject's column to canonical text, by the reference's type and the declared one.
- * A cell that is no value of the type, or that clients misread, becomes a message that no value can equal.
+ * Returns a function that converts a subject column's cells to canonical text, given the
+ * reference's type and the declared type. A cell that is invalid for the type, or that clients
+ * would misread, is marked: it becomes a message that cannot equal any value.
  */
 export function columnReader(type: DuckType, from: DeclaredType): (cell: Cell) => Cell {
   if (from.kind === 'duckdb') return (cell) => cell
@@ -35,14 +36,20 @@ export function columnReader(type: DuckType, from: DeclaredType): (cell: Cell) =
   }
 }
 
-/** A value that was read by its declared type, as one of the reference's type: with other digits after the point, for example. */
+/**
+ * Converts a cell that was already decoded by its declared type to the reference's type, which may
+ * have a different scale, for example.
+ */
 function asType(cell: string, type: DuckType, read: ReturnType<typeof cellDecoder>): Cell {
   const leaf = (text: string, of: DuckType) => textReader(of)(text) ?? text
   const isList = type.id === 'LIST' || type.id === 'ARRAY'
   return isList ? foldCanonical(cell, type, { ...CANONICAL_FOLD, leaf }) : (read(cell) ?? cell)
 }
 
-/** Reads a cell in the format that its column declares; undefined for one that is not a value of the type. */
+/**
+ * Returns a decoder for the format that a column declares. It returns undefined for a cell that is
+ * invalid for the type.
+ */
 export function cellDecoder(type: DuckType, from: WireType): (cell: string) => string | undefined {
   return from.format === 'binary'
     ? binaryReader(type, from.oid)
@@ -58,17 +65,20 @@ function bytesShown(cell: string): string {
     : `bytes ${shown}`
 }
 
-/** Whether a cell of any type looks like one that was marked as not a value. */
+/** Whether a cell of any type looks as if `columnReader` marked it as invalid. */
 export function isMarked(cell: string | null): boolean {
   return cell?.startsWith(NOT) === true
 }
 
-/** The original content of a cell that was marked as not a value of its type; undefined for other cells. */
+/** Returns the original content of a cell that was marked as invalid, or undefined for other cells. */
 export function unreadable(cell: string, type: DuckType): string | undefined {
   return parseMarked(cell, type.name)?.text
 }
 
-/** The parts of a marked cell: its original content, and what clients read or the OID by which they decode it. */
+/**
+ * Splits a marked cell into its original content and its note: what clients would read, or the OID
+ * that they decode it by.
+ */
 export function parseMarked(
   cell: string,
   typeName: string,
@@ -79,7 +89,10 @@ export function parseMarked(
   return text === undefined ? undefined : { text, reads }
 }
 
-/** The value in a cell that was marked because clients misread its text; undefined for other cells. */
+/**
+ * Returns the intended value of a cell that was marked because clients would misread it, or
+ * undefined for other cells.
+ */
 export function misreadValue(cell: string, type: DuckType): string | undefined {
   if (!cell.startsWith(`${NOT}${type.name} (`) || cell.startsWith(`${NOT}${type.name} (oid `)) {
     return undefined

@@ -14,8 +14,9 @@ import { BINARY, hasSameForm } from './pg-binary-scalars.js'
 import { readDuckBlob, type TextReader } from './scalar-readers.js'
 
 /**
- * Reads PostgreSQL's binary format, with a character for each byte. The column's OID says how to decode, and the type
- * how to write: an INTEGER may arrive as an int8. Undefined for bytes that are not a value of the type.
+ * Returns a reader for PostgreSQL's binary format, given as one character per byte. The OID
+ * determines how to decode the bytes, and the type how to format the value: an INTEGER may arrive
+ * as int8. The reader returns undefined for invalid bytes.
  */
 export function binaryReader(type: DuckType, oid: number): TextReader {
   const known = oid === 0 ? untoldType(type) : (pgTypeOf(oid) ?? createdType(type, oid))
@@ -23,14 +24,14 @@ export function binaryReader(type: DuckType, oid: number): TextReader {
   return known.isArray ? arrayReader(type, known.kind) : scalarReader(type, known.kind)
 }
 
-/** Without a declared type, as in COPY, the bytes are of PostgreSQL's type with the same name. BIT is not read yet. */
+/** Without a declared type, as in COPY, assumes the equivalent PostgreSQL type. BIT is not supported. */
 function untoldType(type: DuckType): OidType | undefined {
   const isArray = type.id === 'LIST' || type.id === 'ARRAY'
   const kind = sharedKind(isArray ? type.child.name : typeKey(type))
   return kind === undefined || kind === 'varbit' ? undefined : { kind, isArray }
 }
 
-/** In PostgreSQL, an ENUM and its arrays have OIDs of their own. The value is the text of its label. */
+/** In PostgreSQL, each ENUM and its array type have their own OIDs. The binary value is the label's text. */
 function createdType(type: DuckType, oid: number): OidType | undefined {
   const isArray = type.id === 'LIST' || type.id === 'ARRAY'
   const isEnum = (isArray ? type.child : type).id === 'ENUM'
@@ -55,7 +56,10 @@ function scalarReader(type: DuckType, kind: PgKind): TextReader {
   }
 }
 
-/** A BLOB in a text column is written in DuckDB's way: `\x61b` is not valid in PostgreSQL's. */
+/**
+ * Selects the text reader for a column. A BLOB in a text column uses DuckDB's format, in which
+ * `\x61b` is valid, unlike in PostgreSQL's.
+ */
 export function textReaderFor(type: DuckType, kind: PgKind | undefined): TextReader {
   if (kind === 'json' || kind === 'jsonb') return jsonReader(type)
   if (kind === 'bytea' && typeKey(type) === 'GEOMETRY') return readWellKnownBinary

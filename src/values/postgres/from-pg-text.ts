@@ -9,7 +9,10 @@ import { decimalReader, readDuckBlob, scalarReader, type TextReader } from './sc
 
 const readers = new WeakMap<DuckType, TextReader>()
 
-/** Converts text to canonical text by the reference's type: `t` is true only for a BOOLEAN. Undefined for others. */
+/**
+ * Returns a reader that converts text to canonical text, or to undefined if it is invalid. The
+ * reference's type decides the meaning: `t` is true only for a BOOLEAN.
+ */
 export function textReader(type: DuckType): TextReader {
   const known = readers.get(type)
   if (known) return known
@@ -40,7 +43,10 @@ function makeReader(type: DuckType): TextReader {
   }
 }
 
-/** A PostgreSQL array begins with a brace or with bounds, DuckDB's text of a list with a bracket. */
+/**
+ * Reads both list syntaxes. A PostgreSQL array starts with a brace or with bounds, and a DuckDB
+ * list with a bracket.
+ */
 function listReader(type: ListType): TextReader {
   return (text) => {
     const elements = parseArrayText(text)
@@ -49,7 +55,7 @@ function listReader(type: ListType): TextReader {
   }
 }
 
-/** Given the texts of the elements; undefined if one of them is not a value of its type. */
+/** Builds a list's canonical text from the texts of its elements. Undefined if any element is invalid. */
 export function arrayText(elements: readonly ArrayElement[], type: ListType): string | undefined {
   if (isTextual(type)) return textualArray(elements, type)
   const { child } = type
@@ -73,7 +79,7 @@ function readElement(
   return isList(type) ? arrayText(element, type) : undefined
 }
 
-/** A list that is compared as a whole by DuckDB's text is first written as DuckDB would write it. */
+/** A list that is compared as whole text is first formatted the way DuckDB would print it. */
 function textualArray(elements: readonly ArrayElement[], type: ListType): string | undefined {
   const text = duckArrayText(elements, type)
   return text === undefined ? undefined : rawText(text)
@@ -92,7 +98,10 @@ function duckArrayText(elements: readonly ArrayElement[], type: ListType): strin
   return listText(texts)
 }
 
-/** Inside of DuckDB's text of a nested value, only a BLOB is written differently than in a column of its own. */
+/**
+ * Reads a scalar inside DuckDB's nested text. Only a BLOB is written differently there than in its
+ * own column.
+ */
 function readInside(text: string, type: DuckType): string | undefined {
   return type.id === 'SCALAR' && type.name === 'BLOB' ? readDuckBlob(text) : textReader(type)(text)
 }
@@ -118,7 +127,7 @@ const AS_JSON: NestedSyntax = {
   spaces: /\s*/y,
 }
 
-/** For a column that is described as json: a list, struct or map may come as JSON there. */
+/** Returns a reader for a column declared as json, in which a list, struct or map may arrive as JSON. */
 export function jsonReader(type: DuckType): TextReader {
   const read = textReader(type)
   if (isTextual(type)) return read

@@ -3,12 +3,16 @@ import { type DuckType, typeKey } from '../../types/duck-type.js'
 import { type PgKind, pgTypeOf } from '../../types/sql-types.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
 
-/** Says what a client reads, such as `node-postgres reads null`; undefined for a text that all clients read rightly. */
+/**
+ * Describes how a client misreads a text, as in `node-postgres reads null`. Undefined if all
+ * clients read it correctly.
+ */
 export type MisreadCheck = (text: string) => string | undefined
 
 /**
- * Clients choose their parser by the column's OID. A text is right if PostgreSQL could write it, or if they read it
- * rightly. Measured with node-postgres 8 (pg-types 2.2), psycopg 3.3 in C and in Python, and psycopg2 2.9.
+ * Returns the check for a column. Clients choose their parser by the column's OID, so a text is
+ * correct if PostgreSQL could have written it or if those parsers read it correctly. Measured with
+ * node-postgres 8 (pg-types 2.2), psycopg 3.3 (C and Python) and psycopg2 2.9.
  */
 export function misreadCheck(type: DuckType, from: DeclaredType): MisreadCheck | undefined {
   if (from.kind !== 'pg' || from.format === 'binary') return undefined
@@ -20,7 +24,7 @@ export function misreadCheck(type: DuckType, from: DeclaredType): MisreadCheck |
 
 function checkOf(type: DuckType, kind: PgKind, modifier: number): MisreadCheck | undefined {
   if (kind === 'numeric') return numericCheck(modifier)
-  // A value of type JSON is sent as it was stored, and DuckDB stores NaN in it, too.
+  // A JSON value is sent as it was stored, and DuckDB even stores NaN in JSON.
   return typeKey(type) === 'JSON' ? undefined : CHECKS[kind]
 }
 
@@ -28,10 +32,16 @@ function elementType(type: DuckType): DuckType {
   return type.id === 'LIST' || type.id === 'ARRAY' ? elementType(type.child) : type
 }
 
-/** From here on no regular expression is used: where memory is short, it has no stack for millions of characters. */
+/**
+ * Texts of this length or more are not checked. When memory is short, a regular expression runs out
+ * of stack on millions of characters.
+ */
 const LONG_LENGTH = 10_000
 
-/** Texts that match are read rightly, and so are very long ones, which are not checked; of others the client gets what `reads` says. */
+/**
+ * Builds a check that accepts texts matching `right`, and very long ones. For any other text it
+ * reports `reads`.
+ */
 function unless(right: RegExp, reads: string | MisreadCheck): MisreadCheck {
   return (text) => {
     if (text.length >= LONG_LENGTH || right.test(text)) return undefined
@@ -48,7 +58,7 @@ const CLOCK = String.raw`\d\d:\d\d:\d\d(?:\.\d{1,6})?`
 const ZONE = String.raw`[+-]\d\d(?::?\d\d){0,2}`
 const INFINITE = '-?infinity'
 
-/** Other clients fail at a T before the time than at a Z or too many digits behind it. */
+/** A `T` before the time breaks node-postgres. A trailing `Z` or too many fractional digits break psycopg. */
 const ofTimestamps: MisreadCheck = (text) =>
   /^\d+-\d\d-\d\d \d\d:\d\d:\d\d/.test(text) ? NO_PSYCOPG : TO_NULL
 
@@ -89,7 +99,7 @@ function jsonCheck(text: string): string | undefined {
 
 const MODIFIER_HEADER = 4
 
-/** Of a numeric with a precision, PostgreSQL writes every digit of its scale. */
+/** If a numeric has a declared precision, PostgreSQL always writes all digits of its scale. */
 function numericCheck(modifier: number): MisreadCheck {
   const scale = modifier < MODIFIER_HEADER ? undefined : (modifier - MODIFIER_HEADER) & 0x7ff
   const fraction = scale === undefined ? '(?:\\.\\d+)?' : scale === 0 ? '' : `\\.\\d{${scale}}`
@@ -105,7 +115,7 @@ function digits(count: number): string {
 
 const BARE_NULL = /[{,](?!NULL)[Nn][Uu][Ll][Ll](?=[,}])/
 
-/** Clients take NULL for a NULL only in capital letters. */
+/** Clients recognize NULL in an array only in uppercase. */
 function arrayCheck(check: MisreadCheck | undefined): MisreadCheck {
   const ofElement = (element: ArrayElement): string | undefined => {
     if (element === null) return undefined

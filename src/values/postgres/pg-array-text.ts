@@ -3,7 +3,10 @@ import { bareUpTo, closingQuote, withoutEscapes } from '../text/text-scanner.js'
 /** An element of a PostgreSQL array: NULL, a text, or an inner array. */
 export type ArrayElement = string | null | readonly ArrayElement[]
 
-/** Parses `{1,NULL,"a \"b\"",{2}}`, also with bounds before it. An unquoted NULL is NULL. Undefined for others. */
+/**
+ * Parses `{1,NULL,"a \"b\"",{2}}`, optionally preceded by bounds. An unquoted NULL is SQL NULL.
+ * Undefined if the text is malformed.
+ */
 export function parseArrayText(text: string): readonly ArrayElement[] | undefined {
   const start = /^(?:\[[-+\d:]+\])+=/.exec(text)?.[0].length ?? 0
   const reader = { text, at: start, depth: 0 }
@@ -11,7 +14,7 @@ export function parseArrayText(text: string): readonly ArrayElement[] | undefine
   return reader.at === text.length ? elements : undefined
 }
 
-/** PostgreSQL's text of an array. An element is quoted where it would be read as something else. */
+/** Formats an array as PostgreSQL does, quoting the elements that would otherwise be ambiguous. */
 export function pgArrayText(elements: readonly ArrayElement[]): string {
   const texts = elements.map((element) => {
     if (element === null) return 'NULL'

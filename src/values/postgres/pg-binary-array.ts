@@ -7,12 +7,15 @@ const HEADER_BYTES = 12
 const DIMENSION_BYTES = 8
 const LENGTH_BYTES = 4
 const NULL_LENGTH = -1
-/** PostgreSQL allows six dimensions. Data with more than this is not an array. */
+/** A generous sanity limit. PostgreSQL itself allows only six dimensions. */
 const DIMENSIONS_MAX = 100
 /** Inner arrays without elements take no bytes, so the size of the data does not limit their number. */
 const EMPTY_ARRAYS_MAX = 100_000
 
-/** In order: dimensions, a flag for NULLs, the element's OID, lengths and lower bounds, elements. */
+/**
+ * Parses a binary array. Its layout is: dimension count, has-NULLs flag, element OID, each
+ * dimension's length and lower bound, and the elements.
+ */
 export function readBinaryArray(cell: string, kind: PgKind): readonly ArrayElement[] | undefined {
   if (cell.length < HEADER_BYTES) return undefined
   const depth = int32At(cell, 0)

@@ -20,7 +20,7 @@ import { numericText } from './pg-numeric.js'
 export type BinaryDecoder = (cell: string, start: number, end: number) => string | undefined
 
 const INT32_MAX = 0x7fffffff
-/** Days from 1970-01-01 to 2000-01-01, from which PostgreSQL counts. */
+/** Days from 1970-01-01 to PostgreSQL's epoch, 2000-01-01. */
 const EPOCH_DAYS = 10_957
 const EPOCH_MICROS = 946_684_800_000_000n
 const DAY_MICROS = 86_400_000_000
@@ -33,7 +33,10 @@ function sized(size: number, decode: (cell: string, at: number) => string | unde
     end - start === size ? decode(cell, start) : undefined
 }
 
-/** To the text of the most similar DuckDB type (see hasSameForm), which is then the same for text and binary. */
+/**
+ * Decoders that produce the canonical text of the closest DuckDB type (see hasSameForm), so that
+ * text and binary results compare equal.
+ */
 export const BINARY: Readonly<Record<PgKind, BinaryDecoder>> = {
   bool: sized(1, (cell, at) => ['false', 'true'][uint8At(cell, at)]),
   bytea: blobText,
@@ -60,7 +63,10 @@ export const BINARY: Readonly<Record<PgKind, BinaryDecoder>> = {
   uuid: sized(16, uuidAt),
 }
 
-/** More DuckDB types than the counterpart for which the decoder's text is already canonical. */
+/**
+ * The DuckDB types, besides a kind's exact counterpart, for which the decoder's output is already
+ * canonical.
+ */
 const MORE_OF_SAME_FORM: Readonly<Partial<Record<PgKind, readonly string[]>>> = {
   int2: ['TINYINT', 'UTINYINT', 'INTEGER', 'BIGINT'],
   int4: ['USMALLINT', 'BIGINT'],
@@ -98,7 +104,10 @@ function microsOfDay(micros: number | bigint): string | undefined {
   return micros < 0 || micros > DAY_MICROS ? undefined : timeText(BigInt(micros), 'us')
 }
 
-/** Since PostgreSQL 17 the largest value of all three parts is infinity, and the smallest -infinity. */
+/**
+ * Since PostgreSQL 17, all three parts at their maximum mean infinity, and all three at their
+ * minimum mean -infinity.
+ */
 function intervalOf(cell: string, at: number): string {
   const months = int32At(cell, at + 12)
   const days = int32At(cell, at + 8)

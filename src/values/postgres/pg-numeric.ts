@@ -7,7 +7,10 @@ const POSITIVE = 0x0000
 const NEGATIVE = 0x4000
 const SPECIAL: Readonly<Record<number, string>> = { 49152: 'nan', 53248: 'inf', 61440: '-inf' }
 
-/** Groups of four digits, the weight of the first, a sign and the decimal places. Undefined for other bytes. */
+/**
+ * Decodes a binary numeric: group count, weight of the first group, sign, scale, and the four-digit
+ * groups. Undefined for invalid bytes.
+ */
 export function numericText(cell: string, start: number, end: number): string | undefined {
   if (end - start < HEADER_BYTES) return undefined
   const count = uint16At(cell, start)

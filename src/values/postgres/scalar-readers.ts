@@ -75,7 +75,7 @@ function signed(sign: string, size: string): string {
   return /[1-9]/.test(size) ? sign + size : size
 }
 
-/** Adds missing zeros. A text with more digits than the scale is no value of the type, unless they are zeros. */
+/** Reads a decimal and pads it to the scale. Non-zero digits beyond the scale make it invalid. */
 export function decimalReader(scale: number): TextReader {
   return (text) => {
     const parts = /^(-?)(\d*)(?:\.(\d*))?$/.exec(text)

@@ -10,11 +10,17 @@ export interface PgBinaryParameter {
   /** The type that is declared for the parameter. */
   readonly oid: number
   readonly bytes: Buffer | null
-  /** Set if the declared type holds more values. It is then only right where the statement casts the parameter. */
+  /**
+   * Set if the declared type is wider than DuckDB's. The parameter is then only correct if the
+   * statement casts it.
+   */
   readonly widened?: true
 }
 
-/** The binary format of a text that DuckDB casts to its type. Undefined where the parameter has to go as text. */
+/**
+ * Encodes a parameter, given as DuckDB text, in PostgreSQL's binary format. Undefined if it has to
+ * be sent as text.
+ */
 export function pgBinaryParameter(
   type: string,
   text: string | null,
@@ -28,7 +34,7 @@ export function pgBinaryParameter(
   return { oid: form.oid, bytes, ...(form.isWider ? { widened: true } : {}) }
 }
 
-/** The text of a BLOB is written in DuckDB's way. */
+/** BLOB parameters use DuckDB's text format. */
 function readerOf(type: DuckType): TextReader {
   return type.name === 'BLOB' ? readDuckBlob : textReader(type)
 }
@@ -71,7 +77,7 @@ function arrayBytes(
     : undefined
 }
 
-/** An array of one dimension in binary format. `oid` is that of its elements. */
+/** Encodes a one-dimensional array in binary format. `oid` is the element type. */
 export function arrayOfBytes(values: readonly (Buffer | null)[], oid: number): Buffer {
   const header = Buffer.alloc(values.length === 0 ? 12 : 20)
   header.writeInt32BE(values.length === 0 ? 0 : 1)

@@ -17,7 +17,10 @@ const DUCKDB_TYPES: Readonly<Record<PgKind, string>> = {
 const DECIMAL_DIGITS_MAX = 38
 const MODIFIER_HEADER = 4
 
-/** Undefined for unknown OIDs, and for a numeric without precision or too large for DuckDB's DECIMAL. */
+/**
+ * Maps an OID to a DuckDB type. Undefined for unknown OIDs, and for a numeric that has no precision
+ * or is too large for DECIMAL.
+ */
 export function duckTypeOfOid(oid: number, modifier = -1): DuckType | undefined {
   const known = pgTypeOf(oid)
   if (!known) return undefined
@@ -45,7 +48,10 @@ export class DecodeError extends Error {
   }
 }
 
-/** By the declared type alone, so that text and binary give the same. Undefined for unknown OIDs. */
+/**
+ * Converts a cell to canonical text using only its declared type, so that text and binary give the
+ * same result. Undefined for unknown OIDs.
+ */
 export function wireCanonical(cell: Cell, from: DeclaredType): Cell | undefined {
   if (cell === null || from.kind === 'duckdb' || from.isRead) return cell
   const known = pgTypeOf(from.oid)
@@ -62,7 +68,7 @@ function scalarCell(cell: string, kind: PgKind, isBinary: boolean): string | und
   return isBinary ? BINARY[kind](cell, 0, cell.length) : TEXT[kind](cell)
 }
 
-/** The elements of a binary array are already in this form; reading them again does not change them. */
+/** The elements of a binary array are already canonical, and reading them again does not change them. */
 function arrayCell(
   elements: readonly ArrayElement[] | undefined,
   kind: PgKind,

@@ -23,7 +23,10 @@ export interface CivilDate {
   readonly day: number
 }
 
-/** After 400 years the calendar repeats. JavaScript's own dates end long before DuckDB's. */
+/**
+ * The calendar repeats every 400 years. That lets `Date` handle DuckDB's dates, which go far beyond
+ * its own range.
+ */
 const YEARS = 400
 const DAYS_IN_YEARS = 146_097
 const DAY_MS = 86_400_000
@@ -45,7 +48,7 @@ export function daysFromCivil({ year, month, day }: CivilDate): number {
   return Date.UTC(year - times * YEARS, month - 1, day) / DAY_MS + times * DAYS_IN_YEARS
 }
 
-/** Whether the date exists, unlike 30 February. */
+/** Whether the date exists. February 30 does not. */
 export function isCivilDate(date: CivilDate): boolean {
   const back = civilFromDays(daysFromCivil(date))
   return back.year === date.year && back.month === date.month && back.day === date.day

@@ -7,7 +7,10 @@ export function doubleText(value: number): string {
 }
 
 const FLOAT_DIGITS_MAX = 9
-/** Two texts of six digits are never the same normal float. A shorter text is found, too: it ends in zeros. */
+/**
+ * The search can start at six digits, because two six-digit texts never map to the same normal
+ * float. Shorter texts are still found, with trailing zeros.
+ */
 const FLOAT_DIGITS_MIN = 6
 const SMALLEST_NORMAL_FLOAT = 1.1754943508222875e-38
 
@@ -16,7 +19,10 @@ export function floatText(value: number): string {
   return doubleText(shortFloat(value))
 }
 
-/** The number with the fewest decimal digits that is the same 32-bit float as `value`; of several, the nearest. */
+/**
+ * Returns the number with the fewest decimal digits that rounds to the same 32-bit float as
+ * `value`. If several do, it returns the nearest.
+ */
 export function shortFloat(value: number): number {
   const single = Math.fround(value)
   if (!Number.isFinite(single) || Number.isInteger(single)) return single

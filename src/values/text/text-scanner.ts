@@ -1,4 +1,4 @@
-/** A position in a text that moves forward as parts are read. It is the base class of the parsers here. */
+/** The base class of the value parsers: a text and a position that advances as it is read. */
 export class TextScanner {
   protected at = 0
 
@@ -30,7 +30,10 @@ export class TextScanner {
   }
 }
 
-/** The quote that closes the text at `at`, or -1. A regular expression would overflow the stack on megabytes. */
+/**
+ * Returns the index of the quote that closes the one at `at`, or -1. A regular expression would
+ * overflow the stack on megabytes of text.
+ */
 export function closingQuote(text: string, at: number, quote: '"' | "'"): number {
   for (let end = text.indexOf(quote, at + 1); end >= 0; end = text.indexOf(quote, end + 1)) {
     let backslashes = 0
@@ -46,8 +49,9 @@ export function withoutEscapes(inside: string): string {
 }
 
 /**
- * Reads a value without quotes, up to one of the characters of the class `ends`. A placeholder belongs to the value: the server has
- * sent a name that needs no quotes, and the braces came in when that was replaced.
+ * Builds a pattern for an unquoted value that ends at a character in the class `ends`. Placeholders
+ * count as part of the value: the server sent a name that needed no quotes, and the braces only
+ * appeared when goldeneye replaced that name.
  */
 export function bareUpTo(ends: RegExp): RegExp {
   const plain = `[^${ends.source.slice(1)}`
