@@ -21,7 +21,7 @@ INSERT INTO t0 VALUES (1.50), (9.00);
 SELECT sum(c0) FROM t0;
 `
 
-test('decode ∘ encode is the identity', () => {
+test('a case survives encoding and decoding', () => {
   fc.assert(
     fc.property(anyCase(), (original) => {
       expect(decodeBlob(encodeBlob(original))).toEqual(original)
@@ -30,7 +30,7 @@ test('decode ∘ encode is the identity', () => {
   )
 })
 
-test('a blob is one word of a command line, and about as long as a small case', () => {
+test('a blob is a single shell word, about as long as a small case', () => {
   const blob = encodeText(SMALL)
   expect(blob).toMatch(/^ge1:[\w-]+$/)
   expect(blob.length).toBeLessThan(1.3 * SMALL.length)
@@ -40,13 +40,13 @@ test('a blob is one word of a command line, and about as long as a small case', 
   expect(blobName(blob)).toBe(`${blob.slice(0, 16)}…`)
 })
 
-test('what a terminal or a mail puts into a blob does no harm', () => {
+test('ignores whitespace and line breaks inside a blob', () => {
   const blob = encodeText(SMALL)
   const wrapped = ` ${blob.slice(0, 30)}\r\n  ${blob.slice(30, 50)}\n${blob.slice(50)}\n`
   expect(decodeText(wrapped)).toBe(SMALL)
 })
 
-test('no cut, no changed character and nothing behind the end goes unnoticed', () => {
+test('rejects truncated, altered and extended blobs', () => {
   const blob = encodeText(SMALL)
   for (const more of ['x', 'xx', 'xxx', 'AAAA', blob.slice(4)]) {
     expect(() => decodeText(blob + more), more).toThrow(UsageError)
@@ -78,14 +78,14 @@ test.each([
   }
 })
 
-test('a few bytes that stand for more than any case are not unpacked', () => {
+test('rejects a decompression bomb', () => {
   const bomb = deflateRawSync(Buffer.alloc(BLOB_TEXT_BYTES_MAX + 1, 32))
   const blob = `ge1:${Buffer.concat([Buffer.alloc(6), bomb]).toString('base64url')}`
   expect(blob.length).toBeLessThan(30_000)
   expect(() => decodeText(blob)).toThrow('16 MB')
 })
 
-test('a blob whose text is no case says where, by the beginning of the blob', () => {
+test('a parse error names the abbreviated blob and the line', () => {
   const blob = encodeText('-- goldeneye case 1\n-- @session\nSELECT 1;\n')
   expect(() => decodeBlob(blob)).toThrow(`${blobName(blob)}:2: `)
   expect(parseCase(SMALL, 'x').plan.steps).toHaveLength(3)

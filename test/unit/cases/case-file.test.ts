@@ -6,7 +6,7 @@ import type { Plan } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 import { anyCase, anySql } from '../corpus/any-case.js'
 
-test('parse ∘ print is the identity', () =>
+test('a case survives printing and parsing', () =>
   fc.assert(
     fc.property(anyCase(), (original) => {
       expect(parseCase(printCase(original), 'x.case.sql')).toEqual(original)
@@ -14,7 +14,7 @@ test('parse ∘ print is the identity', () =>
     { numRuns: 250 },
   ))
 
-test('any text is parsed or refused with its line, and what is parsed is stable', () =>
+test('any text either round-trips or is rejected with a line number', () =>
   fc.assert(
     fc.property(anySql(), fc.boolean(), (body, titled) => {
       const text = titled ? `-- goldeneye case 1\n${body}` : body
@@ -31,7 +31,7 @@ test('any text is parsed or refused with its line, and what is parsed is stable'
     { numRuns: 250 },
   ))
 
-test('a case as a person sees it', () => {
+test('prints a readable case file', () => {
   const plan: Plan = {
     sessions: [
       { name: 'a', node: 'any' },
@@ -111,7 +111,7 @@ test('plain SQL is a case with one session', () => {
   ])
 })
 
-test('a case file with CRLF line ends says the same', () => {
+test('CRLF line endings parse like LF', () => {
   const text =
     '-- goldeneye case 1\n-- @session b\n-- @node 2\n-- @batch\nSELECT 1;\n-- @end\n-- @expect ok\nSELECT 2;\n'
   expect(parseCase(text.replaceAll('\n', '\r\n'), 'x')).toEqual(parseCase(text, 'x'))

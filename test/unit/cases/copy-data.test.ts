@@ -47,7 +47,7 @@ const caseOf = (statements: readonly Statement[]): Case => ({
   },
 })
 
-test('data of any kind is the same when a case is written and read again', () =>
+test('any COPY data survives printing and parsing', () =>
   fc.assert(
     fc.property(fc.array(anyStatement(), { maxLength: 5 }), (statements) => {
       const original = caseOf(statements)
@@ -57,7 +57,7 @@ test('data of any kind is the same when a case is written and read again', () =>
     { numRuns: 80 },
   ))
 
-test('data stands after its statement, or in a directive where lines cannot hold it', () => {
+test('prints COPY data after its statement, or as a directive if lines cannot represent it', () => {
   const original = caseOf([
     statement('COPY t FROM STDIN', { copyData: { text: "1\tisn't\n" } }),
     statement('COPY t FROM STDIN', { copyData: { text: '2' } }),
@@ -80,12 +80,12 @@ test('data stands after its statement, or in a directive where lines cannot hold
   `)
 })
 
-test('a case without a line that ends the data has none, as before there was data', () => {
+test('an older case file without an end marker has no COPY data', () => {
   const { plan } = parseCase('COPY t FROM STDIN;\nSELECT 1;\n', 'old.case.sql')
   expect(statementsOf(plan)).toEqual([statement('COPY t FROM STDIN'), statement('SELECT 1')])
 })
 
-test.each(['hex 0', 'hex xx', 'text', '"open'])('-- @data %s is refused', (value) => {
+test.each(['hex 0', 'hex xx', 'text', '"open'])('-- @data %s is rejected', (value) => {
   expect(() => parseCase(`SELECT 1;\n-- @data ${value}\nCOPY t FROM STDIN;`, 'x.sql')).toThrow(
     `x.sql:2: "${value}" is no value of @data`,
   )

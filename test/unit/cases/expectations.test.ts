@@ -25,13 +25,13 @@ test.each([
   [[LOST], undefined],
   [[DONE, LOST], undefined],
   [[{ kind: 'violation', what: 'done', hex: '' }], undefined],
-] as const)('what a report shows of %j is the expectation %s', (outcomes, expected) => {
+] as const)('the outcomes %j give the expectation %s', (outcomes, expected) => {
   const shown = outcomes.map((one) => describeOutcome(one)).join('; ')
   const { plan } = parseCase('SELECT 1;', 'x.sql')
   expect(statementsOf(withExpectations(plan, [shown]))[0]?.expect).toBe(expected)
 })
 
-test('what a statement says by itself stays, and one that is cancelled is left open', () => {
+test('keeps an existing expectation, and adds none to a canceled statement', () => {
   const { plan } = parseCase(
     '-- @expect catalog\nFROM a;\n-- @delivery extended cancel=5\nFROM b;\nFROM c;',
     'x.sql',

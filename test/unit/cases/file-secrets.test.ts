@@ -11,7 +11,7 @@ import type { Step } from '../../../src/model/plan.js'
 const SETTING = "SET s3_secret_access_key = 'hush-001'"
 const JSON_ROLE = `{"kind":"sql","connection":1,"sql":"ATTACH 'host=h password=hush-002' AS p (TYPE postgres)"}`
 
-/** A file of each format with two secrets, and one of them again in a value. */
+/** One file per format, with two secrets. One of them appears again as a plain value. */
 const FILES: Readonly<Record<string, string>> = {
   'a.sql': `${SETTING};\nATTACH 'postgres://me:hush-002@h/db' AS p;\nSELECT 'hush-001';\n`,
   'a.case.sql': `-- goldeneye case 1\n${SETTING};\nALTER USER me PASSWORD 'hush-002';\nSELECT 'hush-001';\n`,
@@ -35,12 +35,12 @@ test.each(Object.keys(FILES))('%s is read without its secrets', async (name) => 
   expect(secretOfFile('s3_secret_access_key')).toBe('hush-001')
 })
 
-test('so is a blob', async () => {
+test('a blob is read without its secrets', async () => {
   const { case: whole } = await loadCase(encodeText(FILES['a.case.sql'] ?? ''))
   expect(JSON.stringify(whole)).not.toContain('hush')
 })
 
-test.each(['a.sql', 'a.jsonl', 'a.log'])('so is %s where it is read in parts', async (name) => {
+test.each(['a.sql', 'a.jsonl', 'a.log'])('%s is streamed without its secrets', async (name) => {
   const stream = await openCaseStream(fileWith(name), { pieceLength: 60 })
   const steps: Step[] = []
   for await (const part of stream.parts()) steps.push(...part.steps)
@@ -49,7 +49,7 @@ test.each(['a.sql', 'a.jsonl', 'a.log'])('so is %s where it is read in parts', a
   expect(text).toContain('${secret:s3_secret_access_key}')
 })
 
-test('two secrets of one name have two placeholders, and none that the environment gives another value', async () => {
+test('different secrets get different placeholders, which do not collide with the environment', async () => {
   const folder = fileWith('a.sql')
   writeFileSync(folder, "SET x_token = 'one-1';\nSET x_token = 'two-2';\nSET x_token = 'one-1';\n")
   const environment = { GOLDENEYE_SECRET_X_TOKEN: 'of another case' }

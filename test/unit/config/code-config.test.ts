@@ -20,7 +20,7 @@ function written(name: string, text: string): string {
 
 const OWN = `{ name: 'own-one', summary: '', requires: [], features: [], plan: () => { throw 0 } }`
 
-test('a config file in TypeScript has settings, workloads of its own and names of others', async () => {
+test('a TypeScript config file has settings, custom workloads and names of built-in ones', async () => {
   const file = written(
     'goldeneye.config.ts',
     `const own: object = ${OWN}\nexport default { subject: 'duckdb', workloads: [own, 'queries'] }`,
@@ -47,7 +47,7 @@ test.each([
     `export default { workloads: [{ name: 'x', leavesOut: { portal: 'pages' }, plan() {} }] }`,
     /the workload x names in leavesOut "portal", which is no capability/,
   ],
-])('a config file with %s is refused with its reason', async (text, reason) => {
+])('a config file with %s is rejected with a reason', async (text, reason) => {
   await expect(prepareConfig(written('goldeneye.config.mjs', text))).rejects.toThrow(reason)
 })
 
@@ -63,7 +63,7 @@ test.each([
     'plan: () => fc.constant({ steps: [] })',
     /own-c failed: .* plan without a list of sessions/,
   ],
-])("a mistake in the workload %s, with %s, is its user's", async (name, plan, reason) => {
+])('a mistake in the custom workload %s, with %s, is a usage error', async (name, plan, reason) => {
   const file = written(
     'own.config.ts',
     `import fc from 'fast-check'
@@ -78,18 +78,18 @@ export default { workloads: [{ name: '${name}', summary: '', requires: [], featu
   expect(() => planOf(own, context, 1n)).toThrow(reason)
 })
 
-test('a TypeScript config without a default export is refused', async () => {
+test('a TypeScript config without a default export is rejected', async () => {
   const file = written('goldeneye.config.ts', 'export const subject = 1')
   await expect(prepareConfig(file)).rejects.toThrow(/exports no config/)
 })
 
-test('a setting that there is not is refused as in JSON', async () => {
+test('an unknown setting is rejected, as in JSON', async () => {
   const file = written('goldeneye.config.mjs', `export default { subjekt: 'duckdb' }`)
   await prepareConfig(file)
   expect(() => loadConfig(file)).toThrow(/no valid config/)
 })
 
-test('plain objects are workloads and oracles, too', async () => {
+test('plain objects work as workloads and oracles', async () => {
   const file = written(
     'plain.config.ts',
     `import fc from 'fast-check'

@@ -13,7 +13,7 @@ function configFile(text: string): string {
   return file
 }
 
-/** What a person is told. */
+/** Returns the error message that the user sees. */
 function refusal(text: string): string {
   const file = configFile(text)
   try {
@@ -43,16 +43,16 @@ test.each([
   ['', 'FILE is no JSON'],
   ['{\n\n"a" 1}', 'FILE is no JSON (line 3)'],
   ['{"seed": 12345678901234567890}', 'FILE is no valid config: seed: is too long for a number'],
-])('a mistake: %j', (text, says) => {
+])('rejects the config %j', (text, says) => {
   expect(refusal(text)).toContain(says)
 })
 
-test('the error for a misspelt setting names the right one', () => {
+test('the error for a misspelled setting suggests the right one', () => {
   const misspelt = () => loadConfig(configFile('{"durration": "10m"}'))
   expect(misspelt).toThrow(expect.objectContaining({ hint: 'did you mean duration?' }))
 })
 
-test('a config as people write it', () => {
+test('accepts comments, trailing commas, a BOM and CRLF', () => {
   const text = `\ufeff{
   // found last week
   "seed": 42, "timeout": 5,
@@ -68,15 +68,15 @@ test.each([
   '{"targets": {"p": {"kind": "pg", "url": "http://u:hunter2@h"}}}',
   '{"password": "hunter2" "next"}',
   '{"password": hunter2}',
-])('what stands in a file is never repeated: %j', (text) => {
+])('errors never echo a value from the file: %j', (text) => {
   expect(refusal(text)).not.toContain('hunter2')
 })
 
-test('a config that was asked for must be there', () => {
+test('an explicitly named config file must exist', () => {
   expect(() => loadConfig('/missing/config.json')).toThrow('cannot be read: there is no such file')
 })
 
-test('the config of a folder above counts inside of a repository, and its paths are meant from there', () => {
+test("uses a parent folder's config inside a repository, and resolves its paths from there", () => {
   const top = mkdtempSync(join(tmpdir(), 'goldeneye-above-'))
   const before = process.cwd()
   onTestFinished(() => {

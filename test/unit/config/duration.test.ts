@@ -14,23 +14,23 @@ test.each([
   ['1h30m', 5_400_000],
   ['2 hours 5 s', 7_205_000],
   ['1d', 86_400_000],
-])('the duration %j', (text, expectedMs) => {
+])('parses the duration %j', (text, expectedMs) => {
   expect(parseDuration(text, '--duration')).toBe(expectedMs)
 })
 
 test.each(['xyz', '', '-1s', '1e3', '5 10', '3 weeks', 's', 'Infinity', '99999h'])(
-  'no duration: %j',
+  'rejects the duration %j',
   (text) => {
     expect(() => parseDuration(text, '--duration')).toThrow(UsageError)
   },
 )
 
-test('a duration that must not be nothing', () => {
+test('enforces a minimum duration', () => {
   expect(() => parseDuration('0', '--timeout', 1)).toThrow('--timeout "0" is not between 1 ms')
   expect(parseDuration('1ms', '--timeout', 1)).toBe(1)
 })
 
-test('counts', () => {
+test('parses counts and checks their range', () => {
   expect(parseCount('12', '--cases', { min: 1 })).toBe(12)
   expect(parseCount('1_000', '--cases', { min: 1 })).toBe(1000)
   for (const text of ['0', '-1', '1.5', '1e3', 'two', '', '99999999999999999999']) {

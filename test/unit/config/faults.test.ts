@@ -16,7 +16,7 @@ function read(faults: unknown): unknown {
   return loadConfig(file).targets.p
 }
 
-/** What a person is told. */
+/** Returns the error message and hint that the user sees. */
 function refusal(faults: unknown): string {
   try {
     read(faults)
@@ -27,7 +27,7 @@ function refusal(faults: unknown): string {
   throw new Error('the config was accepted')
 }
 
-test('a node that is killed may be started by others, and replication be stopped for all at once', () => {
+test('kill needs no start command, and one command may stop replication for all nodes', () => {
   const faults = {
     nodes: NODES,
     kill: 'kubectl delete pod {node}',
@@ -48,6 +48,6 @@ test.each([
   [{ nodes: NODES, kill: 'ssh {port}' }, 'faults.kill: is the same for several nodes'],
   [{ nodes: NODES, pause: 'p {node}' }, 'faults.pause: needs the command "continue"'],
   [{ nodes: NODES, isolate: 'i {host}' }, 'faults.isolate: needs the command "reconnect"'],
-])('a mistake: %j', (faults, says) => {
+])('rejects the faults %j', (faults, says) => {
   expect(refusal(faults)).toContain(says)
 })

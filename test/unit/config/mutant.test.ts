@@ -10,7 +10,7 @@ function check(text: string): void {
   checkSpec(parseTargetSpec(text, '--subject'))
 }
 
-test('a word means one fault: what PostgreSQL has the lab has', () => {
+test('every PostgreSQL mutant is also a lab mutant of the same name', () => {
   const names = MUTANTS.map(({ name }) => name)
   expect(names.map(findMutant)).toEqual(names)
   const ofPostgres = names.filter(isProxyMutant)
@@ -22,7 +22,7 @@ test.each([
   ['ducklake:postgres:sync,mutant=comit-lost', 'there is no mutant', 'did you mean commit-lost?'],
   ['postgres:mutant=entry-skipped', 'needs the lab', '--subject lab:mutant=entry-skipped, or'],
   ['lab:mutant=comit-lost', 'there is no mutant "comit-lost"', 'did you mean commit-lost?'],
-])('%s is refused before anything is started', (text, says, hint) => {
+])('%s is rejected before anything is started', (text, says, hint) => {
   expect(() => check(text)).toThrow(
     expect.objectContaining({
       name: 'UsageError',
@@ -33,11 +33,11 @@ test.each([
 })
 
 test.each(['postgres://u@h/db?mutant=commit-lost', 'postgres://u@h/db,mutant=commit-lost'])(
-  'a URL names no mutant, because --mutant does: %s',
+  'a URL cannot name a mutant: %s',
   (url) => expect(parseTargetSpec(url, '--subject')).not.toHaveProperty('mutant'),
 )
 
-test('a server that was running before gets no mutant that executes statements elsewhere', () => {
+test('an external server rejects mutants that execute statements elsewhere', () => {
   expect(urlMutantNamed('nan-as-null')).toBe('nan-as-null')
   expect(() => urlMutantNamed('ddl-not-rolled-back')).toThrow(
     'only for servers that goldeneye starts',
@@ -47,7 +47,7 @@ test('a server that was running before gets no mutant that executes statements e
 
 const AT_URL = { subject: 'postgres://u@127.0.0.1:1/db', mutant: 'nan-as-null' }
 
-test('--mutant is for a URL, and not for a database without protection', () => {
+test('--mutant requires a URL, and is rejected with --unprotected', () => {
   expect(resolveSides(AT_URL).subject).toMatchObject({ kind: 'pg', mutant: 'nan-as-null' })
   expect(() => resolveSides({ ...AT_URL, subject: 'lab' })).toThrow('--mutant is for an endpoint')
   expect(() => resolveSides({ ...AT_URL, unprotected: 'db' })).toThrow(

@@ -48,7 +48,7 @@ test('a flag wins over the environment, the environment over the file, the file 
   expect(seedOf({}, some)).toBe(1n)
 })
 
-test('a DuckLake version that is not made is refused with those that are', () => {
+test('rejects an unsupported DuckLake version', () => {
   const { config } = resolveSides({ config: configFile({}) })
   expect(resolveSearch({}, config).ducklake).toBeUndefined()
   expect(resolveSearch({ ducklakeVersion: '1.1' }, config).ducklake).toBe('1.1')
@@ -57,7 +57,7 @@ test('a DuckLake version that is not made is refused with those that are', () =>
   expect(asked).toThrow('--ducklake-version 2.0')
 })
 
-test('workers of the config file are as many as the flag allows', () => {
+test('workers in the config file have the same limit as the flag', () => {
   const workers = (count: number, flags = {}) =>
     resolveSearch(flags, resolveSides({ config: configFile({ workers: count }) }).config).workers
   expect(workers(4)).toBe(4)
@@ -65,7 +65,7 @@ test('workers of the config file are as many as the flag allows', () => {
   expect(() => workers(100)).toThrow('--workers "100" is no whole number from 1 to 64')
 })
 
-test('the sides: by default, by flag, by a name of the config file', () => {
+test('resolves targets from defaults, flags and names in the config file', () => {
   const targets = {
     prod: { kind: 'pg', url: 'postgres://h/db', profile: 'duckgres' },
     two: { kind: 'duckdb', threads: 2 },
@@ -90,7 +90,7 @@ test.each([
   ['lba', 'did you mean lab?'],
   ['prd', 'did you mean prod?'],
   ['oracle', 'use duckdb, lab'],
-])('the subject %s is a mistake: %s', (subject, hint) => {
+])('rejects the subject %s with the hint: %s', (subject, hint) => {
   const config = configFile({ targets: { prod: { kind: 'duckdb' } } })
   const error = thrownBy(() => resolveSides({ config, subject }))
   expect(error).toBeInstanceOf(UsageError)
@@ -107,7 +107,7 @@ test('a password comes from the variable that the config file names', () => {
   expect(passwords.get(subject)).toBe('hunter2')
 })
 
-test('what a printed command repeats holds no password', () => {
+test('the target flags of a printed command contain no password', () => {
   const flags = targetFlags({
     subject: 'postgres://u:hun@ter2@h/db?password=hunter3',
     profile: 'lab',
@@ -115,7 +115,7 @@ test('what a printed command repeats holds no password', () => {
   expect(flags).toEqual(['--subject', 'postgres://u@h/db', '--profile', 'lab'])
 })
 
-test('a baseline is an earlier run, by its folder, one that holds it, or its name below the reports, or else a target', () => {
+test('a baseline is a run folder, a folder of runs, a run name, or else a target', () => {
   const config = configFile({})
   const out = dirname(config)
   for (const run of ['2026-01-01-run', '2026-01-02-run']) {

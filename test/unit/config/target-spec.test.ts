@@ -65,9 +65,12 @@ test.each([
   expect(parseTargetSpec(text, '--subject')).toEqual(expected)
 })
 
-test.each(['postgres://u@h:5432/db', 'postgresql://h/db', 'POSTGRES://h'])('the URL %s', (url) => {
-  expect(parseTargetSpec(url, '--subject')).toMatchObject({ kind: 'pg', url })
-})
+test.each(['postgres://u@h:5432/db', 'postgresql://h/db', 'POSTGRES://h'])(
+  'accepts the URL %s',
+  (url) => {
+    expect(parseTargetSpec(url, '--subject')).toMatchObject({ kind: 'pg', url })
+  },
+)
 
 test.each([
   ['lba', '--subject "lba" is no target'],
@@ -94,7 +97,7 @@ test.each([
   ['duckdb@1.4', 'names no version of DuckDB'],
   ['duckdb@1.4.4:bogus', '"bogus" is no setting of duckdb'],
   ['duckdb:threads=two', 'threads=two is not a whole number between 1 and 64'],
-])('a mistake: %j', (text, says) => {
+])('rejects the target %j', (text, says) => {
   expect(() => parseTargetSpec(text, '--subject')).toThrow(UsageError)
   expect(() => parseTargetSpec(text, '--subject')).toThrow(says)
 })
@@ -109,7 +112,7 @@ test.each([
   ['postgres://u@h/db?a=b&Password=hunter2', 'postgres://u@h/db?a=b'],
   ['postgres://u@h/db?sslpassword=hunter2', 'postgres://u@h/db'],
   ['lab:mutant=m', 'lab:mutant=m'],
-])('%s without its password', (text, expected) => {
+])('removes the password from %s', (text, expected) => {
   expect(withoutPassword(text)).toBe(expected)
 })
 
@@ -122,7 +125,7 @@ test.each([
     'postgres:bogus',
     'postgres takes sync, async, replication=async|sync, reads=linearizable|local, standbys=1..8',
   ],
-])('%s: what may stand there', (text, hint) => {
+])('the hint for %s lists the valid settings', (text, hint) => {
   try {
     parseTargetSpec(text, '--subject')
     expect.unreachable()
@@ -136,7 +139,7 @@ test.each([
   ...['duckdb', 'duckdb:threads=2,perturbed=order', 'duckdb:perturbed', 'lab', 'lab:nodes=1'],
   ...['lab:mutant=m,nodes=5', 'postgres', 'postgres:sync', 'postgres:sync,reads=local,standbys=1'],
   ...['ducklake', 'ducklake:postgres:sync', 'ducklake:postgres://u@h/db', 'postgres://u@h,h2/db'],
-])('%s is called what a user types for it', (text) => {
+])('%s keeps its name as typed', (text) => {
   expect(parseTargetSpec(text, '--subject').name).toBe(text)
 })
 
@@ -146,6 +149,6 @@ test.each([
   ['postgres:standbys=1,sync', 'postgres:sync,standbys=1'],
   ['postgres://u:hunter2@h/db?password=hunter2', 'postgres://u@h/db'],
   ['ducklake:postgres://u:hunter2@h/db', 'ducklake:postgres://u@h/db'],
-])('%s is called %s', (text, name) => {
+])('%s is normalized to %s', (text, name) => {
   expect(parseTargetSpec(text, '--subject').name).toBe(name)
 })

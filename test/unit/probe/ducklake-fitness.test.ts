@@ -37,7 +37,7 @@ async function fitnessWith(...mutants: readonly MutantName[]) {
   return fitness
 }
 
-test('what the extension can do without is not missing: the lab has no to_regclass and is fit', async () => {
+test('the lab is fit without to_regclass, because the extension has a fallback', async () => {
   const { needs } = await fitnessWith()
   expect(needs.find(({ what }) => what === 'to_regclass')).toMatchObject({ state: 'other' })
   expect(needs.find(({ what }) => what.includes('63'))).toMatchObject({ state: 'there' })
@@ -47,7 +47,7 @@ test('what the extension can do without is not missing: the lab has no to_regcla
   ])
 })
 
-test('without COPY, tables can be read after a setting, and not be updated', async () => {
+test('without COPY, a setting allows reading tables but not updating them', async () => {
   const fitness = await fitnessWith('no-copy')
   const text = fitnessText(fitness, { name: 'lab', version: 'v1' }, false)
   expect(text).toContain('unless  the client runs SET pg_use_text_protocol = true')

@@ -18,7 +18,7 @@ const signs = ({ rows }: MatrixReport) =>
 
 const OPTIONS = { seed: 7n, values: 12, date: '2026-11-22' }
 
-test('a healthy server is right on every way that there is', async () => {
+test('a healthy server is correct with every transfer method', async () => {
   const types = typesOf('INTEGER', 'VARCHAR', 'DATE', 'UNION', 'STRUCT', '"NULL"')
   const report = await onServer(new Set(), (subject) =>
     probeMatrix({ reference: reference(), subject, profile: LAB }, { ...OPTIONS, types }),
@@ -26,7 +26,7 @@ test('a healthy server is right on every way that there is', async () => {
   expect(signs(report)).toEqual({
     INTEGER: '===·==·==·==',
     VARCHAR: '===·==·==·==',
-    // Its lowest date is refused in binary, which PostgreSQL's form does not hold.
+    // The lowest date is rejected in binary, because PostgreSQL's format cannot represent it.
     DATE: '===·==·==·==',
     'UNION(num INTEGER, str VARCHAR, d DATE)': '~~~·~~·~~···',
     'STRUCT(n INTEGER, "Text of it" VARCHAR, moment TIMESTAMP)': '===·==·==···',
@@ -41,7 +41,7 @@ test('a healthy server is right on every way that there is', async () => {
   expect(report.unprobed).toEqual(['TYPE'])
 })
 
-test('a wrong value is told once, with all the ways on which it came', async () => {
+test('reports a wrong value once, with all affected transfer methods', async () => {
   const report = await onServer(new Set(['blob-as-raw-text']), (subject) =>
     probeMatrix(
       { reference: reference(), subject, profile: LAB },
@@ -58,7 +58,7 @@ test('a wrong value is told once, with all the ways on which it came', async () 
   expect(first?.ways).toContain('result text simple')
 })
 
-test('another OID than the profile has is wrong', async () => {
+test('an OID that differs from the profile is wrong', async () => {
   const types = new Map([['UUID', { oids: [25] }]])
   const report = await onServer(new Set(), (subject) =>
     probeMatrix(
@@ -72,7 +72,7 @@ test('another OID than the profile has is wrong', async () => {
   })
 })
 
-test('what an endpoint loses is learned as the least loss that explains it', async () => {
+test('learns the smallest precision loss that explains the differences', async () => {
   const base = { ...duckdb, name: 'unknown', batches: undefined }
   const learn = (mutations: Parameters<typeof onServer>[0]) =>
     onServer(mutations, (subject) =>
@@ -92,7 +92,7 @@ test('what an endpoint loses is learned as the least loss that explains it', asy
   })
 })
 
-test('a server that ends leaves the types before it, and the statement at which it ended', async () => {
+test('if the server is lost, keeps the earlier types and names the last statement', async () => {
   const report = await onServer(new Set(['time-24-wraps']), (subject, end) => {
     const reply = subject.reply.bind(subject)
     subject.reply = async (question) => {
@@ -108,7 +108,7 @@ test('a server that ends leaves the types before it, and the statement at which 
   )
 })
 
-test('an interrupted matrix says that not all was asked', async () => {
+test('an interrupted probe reports that it is incomplete', async () => {
   const stop = new AbortController()
   const options = { ...OPTIONS, types: typesOf('TIME', 'DATE'), onRow: () => stop.abort() }
   const report = await onServer(new Set(), (subject) =>

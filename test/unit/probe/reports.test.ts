@@ -4,7 +4,7 @@ import { probePage, probeText } from '../../../src/probe/document.js'
 import { matrixDocument, matrixJson } from '../../../src/probe/matrix-document.js'
 import { REPORT } from './synthetic.js'
 
-test('on a terminal', () => {
+test('prints the type matrix for a terminal', () => {
   expect(probeText(matrixDocument(REPORT), false)).toMatchInlineSnapshot(`
     "acme <v2> against DuckDB v1.5.6
     profile generic · 2026-11-22 · seed 42 · 20 random values a type
@@ -42,7 +42,7 @@ test('on a terminal', () => {
   `)
 })
 
-test('without color there is no escape sequence, with color the same is said', () => {
+test('color adds only escape sequences', () => {
   expect(probeText(matrixDocument(REPORT), false)).not.toContain('\u001b')
   const painted = probeText(matrixDocument(REPORT), true)
   expect(painted).toContain('\u001b[')
@@ -50,7 +50,7 @@ test('without color there is no escape sequence, with color the same is said', (
   expect(painted.replaceAll(/\u001b\[\d+m/g, '')).toBe(probeText(matrixDocument(REPORT), false))
 })
 
-test('as a page: complete, escaped, and asking nothing of the network', () => {
+test('the HTML page is complete, escaped and self-contained', () => {
   const page = probePage(matrixDocument(REPORT), '1.2.3')
   for (const said of ['4 differences in 350 cell comparisons', 'out of range', 'no such cast'])
     expect(page).toContain(said)
@@ -60,7 +60,7 @@ test('as a page: complete, escaped, and asking nothing of the network', () => {
   expect(page.match(/<td class="sign/g)).toHaveLength(4 * 12)
 })
 
-test('as JSON: every cell with its state, and the sums', () => {
+test('the JSON has the state of every cell, and the totals', () => {
   const read = JSON.parse(matrixJson(REPORT))
   expect(read).toMatchObject({
     goldeneye: 'type matrix 1',
@@ -71,7 +71,7 @@ test('as JSON: every cell with its state, and the sums', () => {
   expect(read.rows[3].cells[7].state).toBe('refused')
 })
 
-test('a contract has a line for each cause: one for all wrong tags, and no wrong value among misspelt ones', () => {
+test('a contract groups features by cause, and keeps wrong values apart from misformatted ones', () => {
   const differences = [
     ['tag', 'UPDATE -1'],
     ['tag', 'UPDATE'],

@@ -11,7 +11,7 @@ import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 
-/** DuckDB in a process of its own for all tests of a file. */
+/** Starts one reference DuckDB in a child process, shared by all tests of a file. */
 export function referenceLane(): () => ProbeSession {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-probe-'))
   let lane: ProbeSession
@@ -31,7 +31,7 @@ export function referenceLane(): () => ProbeSession {
   return () => lane
 }
 
-/** Runs something on one DuckDB behind the lab's protocol server, with or without faults. */
+/** Runs a callback against DuckDB, served by the lab's protocol server with the given mutants. */
 export async function onServer<T>(
   mutations: Mutations,
   run: (subject: ProbeSession, end: () => Promise<void>) => Promise<T>,
@@ -45,7 +45,7 @@ export async function onServer<T>(
     database: 'd',
     sslMode: 'disable',
   } as const
-  // Of the lab only the types: a single server has no setting for how fresh its reads are.
+  // Use the lab's profile without its session setup: a single server has no read consistency setting.
   const profile = { ...lab, sessionSetup: [] }
   const target = await openPgTarget({
     name: 'subject',

@@ -1,7 +1,10 @@
 import type { MatrixCell, MatrixReport } from '../../../src/probe/report.js'
 import { WAYS } from '../../../src/probe/ways.js'
 
-/** A cell of every way: what is impossible is so, the others have ten right values or what is given for them. */
+/**
+ * Builds a cell per transfer method. Each possible method has ten correct values, unless `given`
+ * overrides it.
+ */
 function cells(given: Readonly<Record<string, Partial<MatrixCell>>>): readonly MatrixCell[] {
   return WAYS.map(({ name, impossible }) => ({
     way: name,
@@ -24,7 +27,7 @@ const WRONG: Partial<MatrixCell> = {
 }
 const LOSS = { because: "a UNION's text has no tag" }
 
-/** One of everything that a report can have to say. */
+/** A report with one example of every kind of result. */
 export const REPORT: MatrixReport = {
   goldeneye: 'type matrix 1',
   endpoint: { name: 'acme', version: '<v2>', profile: 'generic' },

@@ -6,7 +6,7 @@ import { PROBED_TYPES, unprobed, valuesOf } from '../../../src/probe/values/type
 
 const RANDOM = 8
 
-test('every value of every type is one for DuckDB, and of exactly this type', async () => {
+test('DuckDB accepts every probe value, with exactly the intended type', async () => {
   const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
   const connection = await instance.connect()
   try {
@@ -25,7 +25,7 @@ test('every value of every type is one for DuckDB, and of exactly this type', as
   }
 })
 
-test('a type of the catalog that nobody knows values of is named', () => {
+test('lists the catalog types that have no probe values', () => {
   expect(unprobed(['INTEGER', 'NULL', 'LIST', 'TYPE', 'QUATERNION'])).toEqual([
     'TYPE',
     'QUATERNION',

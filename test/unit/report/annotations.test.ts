@@ -11,7 +11,7 @@ const one: Annotation = {
   text: 'x\r\n100 %: y, z',
 }
 
-test('what would end a workflow command is escaped', () => {
+test('escapes characters that would end a workflow command', () => {
   expect(annotations([one])).toEqual([
     '::error file=a%2Cb%3Ac.sql,line=7,title=100 %25::x%0D%0A100 %25: y, z',
   ])
@@ -20,7 +20,7 @@ test('what would end a workflow command is escaped', () => {
   ])
 })
 
-test('of more than GitHub shows, the last one says how many more there are', () => {
+test('beyond the GitHub limit, the last annotation counts the rest', () => {
   const many = (count: number) => Array.from({ length: count }, () => one)
   expect(annotations(many(10))).toHaveLength(10)
   const shown = annotations([...many(16), { ...one, level: 'warning' }])
@@ -31,7 +31,7 @@ test('of more than GitHub shows, the last one says how many more there are', () 
   ])
 })
 
-test('a finding stands at the line of its file, or of its case where it was generated', () => {
+test('a finding is annotated at its line in the replayed file, or else at its case file', () => {
   const events = (files: readonly string[]) => {
     const finding = { id: 'GE-7f3a9c21', index: 1, kind: 'value', summary: 's' }
     const found = findingEvents({ ...finding, reference: 'a', subject: 'b' }).map((event) =>

@@ -34,7 +34,7 @@ test.each<readonly [string, number, readonly EventBody[]]>([
   expect(conclude(events).exitCode).toBe(exitCode)
 })
 
-test('an untested claim says why', () => {
+test('an untested claim reports its reason', () => {
   expect(conclude([claim(0, { because: 'all were races' })]).reason).toBe(
     'could not verify that results match (0 of 10 results): all were races',
   )

@@ -39,7 +39,7 @@ const incident: EventBody = {
   detail: 'SIGKILL while it ran SELECT 1',
 }
 
-test('what was appended is read again, numbered and timed', () => {
+test('appended events are read back with sequence numbers and times', () => {
   const log = open(out)
   log.append(incident)
   log.append({ type: 'checkpoint', next: { queries: 7 } })
@@ -51,7 +51,7 @@ test('what was appended is read again, numbered and timed', () => {
   ])
 })
 
-test('a torn last line is left out, a damaged line in the middle is not', () => {
+test('ignores an incomplete last line, but rejects a complete damaged one', () => {
   const log = open(out)
   log.append(incident)
   log.close()
@@ -78,16 +78,16 @@ test('a folder that cannot be written is a usage error that leaves nothing behin
   expect(readdirSync(out)).toEqual(['file'])
 })
 
-test.skipIf(process.platform !== 'linux')('a folder in /proc is refused, and at once', () => {
+test.skipIf(process.platform !== 'linux')('rejects a folder in /proc without hanging', () => {
   expect(() => open('/proc/goldeneye/reports')).toThrow(/no folder can be made there/)
 })
 
-test('the folders above it are made', () => {
+test('creates missing parent folders', () => {
   open(join(out, 'a', 'b')).close()
   expect(readdirSync(join(out, 'a'))).toEqual(['b'])
 })
 
-test('the folders above it are taken away again where it cannot be made', () => {
+test('removes the created parent folders on failure', () => {
   expect(() => open(join(out, 'a', 'b', 'x'.repeat(300)))).toThrow(UsageError)
   expect(readdirSync(out)).toEqual([])
 })
@@ -122,7 +122,7 @@ test('a bigint in the configuration becomes its decimal text', () => {
   expect(event).toMatchObject({ config: { seed: '18446744073709551615' } })
 })
 
-test('a newer major is refused by name, later additions to this one are left out', () => {
+test('rejects a newer major version, and ignores unknown events and fields', () => {
   const file = join(out, 'events.ndjson')
   writeFileSync(file, '{"v":2,"seq":0,"t":0,"type":"checkpoint","next":{}}\n')
   expect(() => readEvents(file)).toThrow(/version 2, and this goldeneye reads up to version 1/)

@@ -61,7 +61,7 @@ test('a terminal gets one line for each case with faults', () => {
   expect(said({}, { count: 12, first: lost, last: lost })).toMatch(/acknowledged, 12 lost$/)
 })
 
-test('faults are not blamed, and no write is called safe, where nobody could ever write', () => {
+test('draws no conclusion about faults if no write was ever acknowledged', () => {
   expect(said({ sessions: [] })).toBe(
     'n1 (leader) killed, which shows nothing: no write was ever acknowledged',
   )
@@ -87,7 +87,7 @@ test.each([
   expect(said({ faults })).toContain(text)
 })
 
-test('names the first and the last write that is lost', () => {
+test('names the first and the last lost write', () => {
   const [first, last] = [1_900, 2_000].map((atMs) => ({ session: 's9', what: `row ${atMs}`, atMs }))
   const [one] = summaryOf({}, { count: 12, first, last }).faults
   expect(one && lostText(one)).toBe(
@@ -108,12 +108,12 @@ test('the page has a lane for each node and each session, and a mark for each fa
   expect(page).not.toMatch(/NaN|undefined/)
 })
 
-test('a page of Markdown has the faults as a table', () => {
+test('the Markdown summary has a table of the faults', () => {
   const page = summaryMarkdown(summaryOf(), 'reports/a-run')
   expect(page).toContain('| 2.0 s | n1 killed | 400 ms | 203 | 10 ms |')
 })
 
-test('many sessions share the height, and nodes keep theirs', () => {
+test('many sessions share the chart height, while node lanes keep theirs', () => {
   const [session] = CAUSED.sessions
   const sessions = Array.from({ length: 500 }, (_, at) => ({ ...session, session: `s${at}` }))
   const page = reportPage(summaryOf({ sessions } as Partial<Caused>), 'reports/a-run')
@@ -134,7 +134,7 @@ test('a fault that works does not hide one that does nothing', () => {
   expect(findMissingEvidence(summaryOf().claims)).toBeUndefined()
 })
 
-test('a case without a count of lost writes says so, and is no evidence', () => {
+test('a case without a count of lost writes reports that, and does not count as evidence', () => {
   const summary = summarize(numbered([started, CAUSED, finishedCase(0, { workload: 'failover' })]))
   expect(reportPage(summary, 'r')).toContain('losses unknown')
   expect(findMissingEvidence(summary.claims)?.reason).toContain('could not be read afterwards')

@@ -33,12 +33,12 @@ function gateOf(run: Partial<GateRun>, exitCode = 0) {
   return gateRecord({ ...facts, groups })
 }
 
-test('the same again is no change, however often something was refused', () => {
+test('an identical gate has no changes, whatever its skip counts', () => {
   const again = gateOf({ refused: ['7 statement, the endpoint has no MERGE'] })
   expect(changesSince(gateOf({}), again)).toEqual({ worse: [], other: [] })
 })
 
-test('what became worse is named, and other answers are only told', () => {
+test('separates regressions from results that only changed', () => {
   const finding = { id: 'GE-00000001', title: 'crash' }
   const cases = [{ ...CASE, executedOnBoth: 7, answers: 'b' }]
   const now = gateOf({ findings: [finding], refused: ['1 statement, no PIVOT'], cases }, 1)
@@ -54,7 +54,7 @@ test('what became worse is named, and other answers are only told', () => {
   expect(gateSentence(now)).toBe('0 of 1 group agree; answers: findings')
 })
 
-test('a case with another plan is not compared, and that is said', () => {
+test('a case with a different plan is reported as not compared', () => {
   const cases = [{ ...CASE, plan: 'q', executedOnBoth: 1, answers: 'b' }]
   expect(changesSince(gateOf({}), gateOf({ cases }))).toEqual({
     worse: [],
@@ -62,7 +62,7 @@ test('a case with another plan is not compared, and that is said', () => {
   })
 })
 
-test('the small questions do not hide that no case is the same', () => {
+test('matching smoke checks do not hide that no case matches', () => {
   const question = { ...CASE, name: 'questions #0' }
   const before = gateOf({ cases: [question, CASE] })
   const cases = [
@@ -75,7 +75,7 @@ test('the small questions do not hide that no case is the same', () => {
   ])
 })
 
-test('a cause under the name of another of its findings is not worse', () => {
+test('a finding that returns under the id of a duplicate is not a regression', () => {
   const named = (id: string, ...alsoAs: string[]) =>
     gateOf({ findings: [{ id, title: 'crash', alsoAs }] }, 1)
   expect(changesSince(named('a', 'b'), named('b', 'c')).worse).toEqual([])
@@ -85,4 +85,4 @@ test('a cause under the name of another of its findings is not worse', () => {
 test.each([
   ['nowhere/gate.json', 'has written: there is no such file'],
   ['package.json', 'is not what a gate has written'],
-])('%s is no record of a gate', (file, why) => expect(() => readGate(file)).toThrow(why))
+])('%s is rejected as a gate record', (file, why) => expect(() => readGate(file)).toThrow(why))

@@ -9,7 +9,7 @@ import { junitXml } from '../../../src/report/writers/junit.js'
 import { summaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { syntheticRun } from './synthetic-run.js'
 
-test('a finding is grouped with those that its cause explains', () => {
+test('a finding is grouped with its duplicates', () => {
   const findings = [
     { id: 'GE-1', cause: undefined },
     { id: 'GE-2', cause: undefined },
@@ -18,7 +18,7 @@ test('a finding is grouped with those that its cause explains', () => {
   expect(groupsOf(findings)).toEqual([{ id: 'GE-1', members: ['GE-1', 'GE-3'] }])
 })
 
-test('on the page, findings with one cause lead to each other', () => {
+test('on the page, a finding and its duplicates link to each other', () => {
   const events = syntheticRun().map((event) =>
     event.type === 'finding-closed' && event.id === 'GE-deadbeef'
       ? { ...event, cause: 'GE-7f3a9c21' }
@@ -32,7 +32,7 @@ test('on the page, findings with one cause lead to each other', () => {
   expect(page).toContain(`probably a duplicate of ${link('GE-7f3a9c21')}`)
 })
 
-test('the terminal says in words what is graver than the finding that it is counted with', () => {
+test('the terminal mentions a duplicate that is more severe than its finding', () => {
   const summary = 'an acknowledged commit is lost'
   const graverLines = (kind: string) => {
     const events = syntheticRun().map((event) =>
@@ -53,7 +53,7 @@ test('the terminal says in words what is graver than the finding that it is coun
   expect(graverLines('type')).toEqual([])
 })
 
-test('a cause comes as early as the gravest finding that it explains', () => {
+test('a group sorts by its most severe member', () => {
   const events = syntheticRun()
   const opened = events.find((one) => one.type === 'finding-opened')
   const closed = events.find((one) => one.type === 'finding-closed')
@@ -68,7 +68,7 @@ test('a cause comes as early as the gravest finding that it explains', () => {
   expect(groupFindings(all.flat()).findings.map(({ id }) => id)).toEqual(['b', 'a', 'c'])
 })
 
-test('the reports for CI name a lost commit that is counted with its cause', () => {
+test('CI reports name a lost commit that is counted as a duplicate', () => {
   const events = syntheticRun().map((event) => {
     if (event.type !== 'finding-closed' || event.id !== 'GE-deadbeef') return event
     const mismatch = { ...event.mismatch, mismatch: 'lost-commit' }
@@ -83,7 +83,7 @@ test('the reports for CI name a lost commit that is counted with its cause', () 
   )
 })
 
-test('a cause reaches to the type of another finding only if that selects one value', () => {
+test('a symptom includes the type only for a single-value query', () => {
   const seen = { shows: 'fewer rows', types: ['INTEGER'] }
   expect(waysOf({ ...seen, skeleton: 'SELECT VARCHAR::INTEGER' })).toBe('INTEGER: fewer rows')
   expect(waysOf({ ...seen, skeleton: 'SELECT INTEGER FROM (VALUES (NULL::BLOB))' })).toBe(
@@ -94,7 +94,7 @@ test('a cause reaches to the type of another finding only if that selects one va
 test.each([
   ['confirmed', ['DATE: fewer rows']],
   ['unconfirmed', []],
-] as const)('a form that is %s adds %j to how far its cause reaches', (status, shows) => {
+] as const)('a duplicate that is %s adds %j to the symptoms of its finding', (status, shows) => {
   const sighting = { shows: 'fewer rows', types: ['DATE'], skeleton: 'SELECT VARCHAR::DATE' }
   const events = syntheticRun().map((event) =>
     event.type === 'finding-closed' && event.id === 'GE-deadbeef'
@@ -106,7 +106,7 @@ test.each([
   )
 })
 
-test('only statements with the same error say how far it reaches, and the page has every way', () => {
+test('only statements with the same error extend the scope, and the page lists every symptom', () => {
   const shows = 'error transaction where done was right'
   const sighting = { shows, types: [], skeleton: 'COMMIT' }
   const id = 'GE-7f3a9c21'

@@ -7,7 +7,10 @@ import { syntheticRun } from './synthetic-run.js'
 
 const past = pastRun(summarize(syntheticRun()), 'a-run/index.html')
 
-/** Runs that show a finding (x), see it come and go (~), accept it (a), do not show it (-), or have lost their endpoint (?). */
+/**
+ * Builds one run per character: the finding is seen (x), flaky (~), known (a) or not seen (-), or
+ * the endpoint is lost (?).
+ */
 function runsThat(sights: string, seed = '42'): readonly PastRun[] {
   const [finding] = past.findings
   if (!finding) throw new Error('the run has no findings')
@@ -52,7 +55,7 @@ test('subjects are compared with themselves only', () => {
   expect(historyText([first, { ...last, subject: 'other' }])).toBe('findings: 1 new in 2 runs')
 })
 
-test('a finding is not gone where a shorter run has ended before its case', () => {
+test('a finding is not gone if a shorter run ended before its case', () => {
   const [first, last] = runsThat('x-')
   const [finding] = first?.findings ?? []
   if (!first || !last || !finding) throw new Error('there are two runs')
@@ -62,7 +65,7 @@ test('a finding is not gone where a shorter run has ended before its case', () =
   expect([after(7), after(8)].map(([one]) => one?.trend)).toEqual(['old', 'gone'])
 })
 
-test('a cause under the name of another of its findings is neither new nor gone', () => {
+test('a finding that returns under the id of a duplicate is neither new nor gone', () => {
   const [run] = runsThat('x')
   const [finding] = run?.findings ?? []
   if (!run || !finding) throw new Error('the run has a finding')
@@ -73,7 +76,7 @@ test('a cause under the name of another of its findings is neither new nor gone'
   expect(historyText([named('a', 'b'), named('b', 'a')])).toBe('findings: 2 old in 2 runs')
 })
 
-test('nor is a finding with the same answers, whose case became smaller this time', () => {
+test('a finding with the same results but a different id is neither new nor gone', () => {
   const runOf = (id: string) => {
     const events = syntheticRun().map((event) =>
       event.type === 'finding-closed'

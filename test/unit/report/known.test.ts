@@ -50,7 +50,7 @@ const events = numbered([
 ])
 const summary = summarize(events)
 
-test('what is known is counted and no finding', () => {
+test('a known difference is counted, but is not a finding', () => {
   expect([summary.exitCode, summary.findings.length]).toEqual([3, 0]) // The log has no end.
   expect(summary.conclusion).toContain('1 known difference')
   expect(summary.known.map(({ name, cases, shows }) => [name, cases, shows.length])).toEqual([
@@ -61,13 +61,13 @@ test('what is known is counted and no finding', () => {
   expect(reportJson(summary, 'reports/x').known).toBe(summary.known)
 })
 
-test('where nothing but known differences was executed, the next step is not to doubt the endpoint', () => {
+test('if only known differences were executed, the next step suggests --no-known', () => {
   const nothing = finishedCase(0, { executedOnBoth: 0 })
   const { next } = summarize(numbered([started, LISTED, matched(0, 'crash'), nothing]))
   expect(next).toContain('--no-known')
 })
 
-test('every report tells what was seen with its issue, what was not seen, and what is over', () => {
+test('reports list seen known differences with their issue, and unseen and expired ones', () => {
   const texts = [
     finalSummary(summary, { color: false, folder: 'reports/x' }).join('\n'),
     summaryMarkdown(summary, 'reports/x').replaceAll('\\', ''),
@@ -87,7 +87,7 @@ test('every report tells what was seen with its issue, what was not seen, and wh
   expect(xml).not.toContain('not-seen')
 })
 
-test('use is counted over the latest runs in which a known difference counted', () => {
+test('counts occurrences over the latest runs to which a known difference applied', () => {
   const seen = events
   const unseen = numbered([started, LISTED, finishedCase(0)])
   const without = numbered([started, finishedCase(0)])

@@ -10,11 +10,11 @@ test.each([
   ['postgres://h/db?password=abc&x=1', 'postgres://h/db?password=***&x=1'],
   ['postgres://h/db?sslpassword=abc', 'postgres://h/db?sslpassword=***'],
   ['at 10:24:07, a@b', 'at 10:24:07, a@b'],
-])('a password is masked where it is written: %s', (text, expected) => {
+])('masks a password in a URL or connection string: %s', (text, expected) => {
   expect(createMasker([])(text)).toBe(expected)
 })
 
-test('a secret is masked by value in every form that it takes', () => {
+test('masks a secret in every encoding', () => {
   const mask = createMasker(['o\'Brien "/@'])
   expect(mask('raw o\'Brien "/@.')).toBe('raw ***.')
   expect(mask("quoted 'o''Brien \"/@'")).toBe("quoted '***'")
@@ -37,12 +37,15 @@ test.each([
     "ATTACH 'postgres:password=*** dbname=lake'",
   ],
   ['staple', 'wrong password "staple"', 'wrong password "***"'],
-])('a password that is a word like others is masked where it is one: %s in %s', (...one) => {
-  const [secret, text, expected] = one
-  expect(createMasker([secret])(text)).toBe(expected)
-})
+])(
+  'a password that is an ordinary word is masked only in password positions: %s in %s',
+  (...one) => {
+    const [secret, text, expected] = one
+    expect(createMasker([secret])(text)).toBe(expected)
+  },
+)
 
-test('a password that is a word of the log does not break the log', () => {
+test('a password equal to an event type does not break the log', () => {
   const mask = (text: string) => text.replaceAll('incident', '***')
   expect(maskDeep({ type: 'incident', text: ['incident'] }, mask)).toEqual({
     type: 'incident',

@@ -12,7 +12,7 @@ function textOf(busy: number | undefined, config: object = { subject: endpoint }
   return moreWorkersText({ busy, started, ...run })
 }
 
-test('a run that waited for an endpoint is told how many workers fill the time', () => {
+test('suggests a worker count for a run that mostly waited for the endpoint', () => {
   expect(textOf(0.09)).toBe(
     'goldeneye waited for the endpoint for 91 % of the time: --workers 4 runs up to 4 cases at once, with the same verdicts',
   )
@@ -20,7 +20,7 @@ test('a run that waited for an endpoint is told how many workers fill the time',
   expect(textOf(0.16, { subject: endpoint, workers: 2 })).toContain('--workers 4')
 })
 
-test('no more workers are proposed than the cores of this machine have time for', () => {
+test('suggests no more workers than the idle cores can run', () => {
   expect(textOf(0.09, undefined, { idle: 0.6 })).toContain('--workers 2 ')
   expect(textOf(0.09, undefined, { idle: 0.97 })).toContain('--workers 4 ')
 })
@@ -34,4 +34,4 @@ test.each([
   ['both sides were on this machine', textOf(0.05, { subject: { kind: 'duckdb' } })],
   ['most of the time went into the start', textOf(0.05, undefined, { elapsedMs: 3000 })],
   ['the log is an older one', textOf(undefined)],
-])('no other workers are proposed where %s', (_, text) => expect(text).toBeUndefined())
+])('suggests nothing if %s', (_, text) => expect(text).toBeUndefined())

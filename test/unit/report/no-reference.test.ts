@@ -17,7 +17,7 @@ const alone = beside.map((event) =>
     : event,
 )
 
-/** Everything that is said of a run, by where it is said. */
+/** Renders every report of a run, by name. */
 function reports(events: readonly RunEvent[]): Readonly<Record<string, string>> {
   const summary = summarize(events)
   const state = new LiveState()
@@ -33,11 +33,11 @@ function reports(events: readonly RunEvent[]): Readonly<Record<string, string>> 
   }
 }
 
-/** What is said of two sides: in the texts of reports, not in those of the findings. */
+/** Matches report wording that refers to two sides, but not the text of findings. */
 const OF_TWO =
   /\bboth (?:executed|refused)|(?:on|by)[ _]both|answer of the reference|reference {2}duckdb/
 
-test('with a reference each report speaks of both sides, and without one none does', () => {
+test('reports mention both sides only if there is a reference', () => {
   for (const [where, text] of Object.entries(reports(beside))) expect(text, where).toMatch(OF_TWO)
   for (const [where, text] of Object.entries(reports(alone)))
     expect(text, where).not.toMatch(OF_TWO)

@@ -55,7 +55,7 @@ describe('the conclusion', () => {
   test.each([
     { opened: 30, exitCode: 3 },
     { opened: 500, exitCode: 0 },
-  ])('tests nothing at once where hardly anybody is let in: $opened', ({ opened, exitCode }) => {
+  ])('is inconclusive if almost all connections are rejected: $opened', ({ opened, exitCode }) => {
     const clients = [
       { what: 'connections', because: 'opened', count: opened },
       { what: 'connections', because: 'not opened (53300: too many clients)', count: 990 },
@@ -65,7 +65,7 @@ describe('the conclusion', () => {
     expect(exitOf(one).exitCode).toBe(exitCode)
   })
 
-  test('says what clients at once have sent, too', () => {
+  test('includes the statements of concurrent clients', () => {
     const clients = [
       { what: 'clients', because: 'started', count: 8 },
       { what: 'clients', because: 'statements', count: 213 },
@@ -77,7 +77,7 @@ describe('the conclusion', () => {
     )
   })
 
-  test('names doubt first', () => {
+  test('starts with the reason if it is inconclusive', () => {
     const lost: EventBody = { type: 'target-lost', target: 'lab', reason: 'n1 is gone' }
     const { exitCode, reason } = exitOf(finishedCase(1), lost)
     const end: EventBody = { type: 'run-finished', exitCode, reason }
@@ -87,7 +87,7 @@ describe('the conclusion', () => {
     )
   })
 
-  test('of a log without an end is not "0 findings"', () => {
+  test('is inconclusive for a log without an end', () => {
     const { verdict, exitCode, conclusion } = summarize(numbered([started, finishedCase(1)]))
     expect({ verdict, exitCode }).toEqual({ verdict: 'inconclusive', exitCode: 3 })
     expect(conclusion).toMatch(/^inconclusive: the log ends before the run did; 0 findings/)
@@ -99,7 +99,7 @@ const manyFailures = [
   { what: 'statement', because: 'Parser Error: syntax error at or near ...', count: 1 },
 ]
 
-test('where most statements fail on both sides, the conclusion names the errors', () => {
+test('if most statements fail on both sides, the conclusion names the errors', () => {
   expect(exitOf(finishedCase(1, { failures: manyFailures })).reason).toBe(
     '21 of 40 statements fail on both sides: 20 × Catalog Error: Table with name ... does not exist!, 1 × Parser Error: syntax error at or near ...',
   )
@@ -121,7 +121,7 @@ test.each([
   expect(lines.find((line) => line.includes(advice))).toContain(`${count} on both sides`)
 })
 
-test('what makes the run fail comes before what was seen once', () => {
+test('findings that fail the run come before unconfirmed ones', () => {
   const once = finding({ id: 'GE-00000001', status: 'unconfirmed' })
   const often = finding({ id: 'GE-00000002', index: 2 })
   const { findings, next } = summarize(numbered([started, ...once, ...often]))
@@ -129,7 +129,7 @@ test('what makes the run fail comes before what was seen once', () => {
   expect(next).toContain('known add GE-00000002')
 })
 
-test('a run without a case proves nothing, whatever its small questions were called', () => {
+test('a run with only smoke checks and probes is inconclusive', () => {
   const questions = ['probe', 'questions'].map((workload) => finishedCase(1, { workload }))
   expect(summarize(numbered([started, ...questions])).conclusion).toContain(
     'after 0 cases, 2 small questions',
@@ -151,7 +151,7 @@ test('the command that accepts a finding names every member of its group', () =>
   expect(next).toContain('known add GE-7f3a9c21 GE-00000004 GE-00000003 GE-00000002 --issue')
 })
 
-test('a run that was killed between the beginning and the end of a finding lists what it saw', () => {
+test('a run that was killed during triage lists its pending mismatches', () => {
   const events = numbered([started, finishedCase(1), mismatchSeen(2), ...finding().slice(0, 2)])
   const summary = summarize(events)
   expect(summary.conclusion).toMatch(
@@ -199,7 +199,7 @@ describe('the exit code', () => {
     expect(exitOf(...(bodies as readonly EventBody[])).exitCode).toBe(code)
   })
 
-  test('is 4 for our bug, 130 and 143 for signals, whatever was found', () => {
+  test('is 4 for a goldeneye bug, and 130 or 143 for signals, regardless of findings', () => {
     const summary = summarize(numbered([started, finishedCase(1), ...finding()]))
     expect(exitCodeOf(summary, { kind: 'bug', message: 'm' }).exitCode).toBe(4)
     expect(exitCodeOf(summary, { kind: 'interrupted', signal: 'SIGINT' }).exitCode).toBe(130)
@@ -207,7 +207,7 @@ describe('the exit code', () => {
   })
 })
 
-test('findings of one fingerprint are one, shown by the better confirmed case', () => {
+test('merges findings with the same id, and keeps the better confirmed case', () => {
   const [first, second] = [finding({ index: 5, status: 'flaky' }), finding({ index: 9 })]
   const { findings } = summarize(numbered([started, ...first, ...second]))
   expect(findings).toHaveLength(1)
@@ -225,7 +225,7 @@ test('findings of one fingerprint are one, shown by the better confirmed case', 
 
 const NO_DOUBT = { mismatch: 0, inconclusive: 0, notJudged: 0, because: [] }
 
-test('an oracle with nothing to judge neither agrees nor doubts, and is named', () => {
+test('an oracle with nothing to judge is listed, but is neither agreeing nor inconclusive', () => {
   const idle = {
     verdicts: [{ oracle: 'state', verdict: 'agree' as const }],
     notJudgedBy: ['order'],
@@ -248,7 +248,7 @@ test('an oracle with nothing to judge neither agrees nor doubts, and is named', 
   })
 })
 
-test('reasons that differ in numbers alone are one; the commonest first, the rest counted', () => {
+test('merges reasons that differ only in numbers, lists the most frequent and counts the rest', () => {
   const because = ['step 3 failed', 'step 12 failed', 'step 3 failed', 'no answer', 'x'.repeat(99)]
   const cases = because.map((text, index) =>
     finishedCase(index, {
@@ -265,7 +265,7 @@ test('reasons that differ in numbers alone are one; the commonest first, the res
   expect(long).toHaveLength('1 × '.length + 40)
 })
 
-test('what proves nothing says what to do next', () => {
+test('an inconclusive run suggests a next step', () => {
   const nextOf = (...bodies: readonly EventBody[]) =>
     summarize(numbered([started, ...bodies, { type: 'run-finished', exitCode: 3, reason: 'x' }]))
       .next
@@ -290,7 +290,7 @@ test('what proves nothing says what to do next', () => {
   expect(agreed.next).toBeUndefined()
 })
 
-test('a canary that had hardly an answer to corrupt says nothing about the oracles', () => {
+test('a missed canary does not blame the oracles if almost nothing was executed', () => {
   const missed: EventBody = { type: 'canary', workload: 'a', index: 1, caught: false }
   const reasonWith = (executedOnBoth: number) =>
     exitOf(finishedCase(1, { statements: 200, executedOnBoth }), missed).reason
@@ -301,13 +301,13 @@ test('a canary that had hardly an answer to corrupt says nothing about the oracl
 test.each([
   ['Parser Error: syntax error at or near ...', /SQL for DuckDB/],
   ['Catalog Error: Table with name ... does not exist!', /create what its statements need/],
-])('where most statements fail with %s', (because, next) => {
+])('suggests a next step if most statements fail with %s', (because, next) => {
   const failures = [{ what: 'failure', because, count: 40 }]
   const end: EventBody = { type: 'run-finished', exitCode: 3, reason: 'x' }
   expect(summarize(numbered([started, finishedCase(1, { failures }), end])).next).toMatch(next)
 })
 
-test('counts by workload, by oracle, and what was ignored', () => {
+test('counts by workload, by oracle and by ignore reason', () => {
   const { totals, workloads, oracles, ignored } = summarize(syntheticRun())
   expect(totals).toEqual({
     cases: 30,
@@ -334,11 +334,11 @@ test('counts by workload, by oracle, and what was ignored', () => {
   expect(ignored).toEqual([{ what: 'row order', because: 'no ORDER BY', count: 90 }])
 })
 
-test('a log without a beginning is refused', () => {
+test('rejects a log without a run-started event', () => {
   expect(() => summarize([])).toThrow(/has no beginning/)
 })
 
-test('two versions of DuckDB are named beside findings', () => {
+test('warns about different DuckDB versions if there are findings', () => {
   const facts = (version: string) => ({ name: 'x', version, profile: '', address: '', nodes: [] })
   const text = (reference: string, subject: string, findings = [1]) =>
     versionsText({ findings, reference: facts(reference), subject: facts(subject) })

@@ -1,13 +1,10 @@
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { EVENT_VERSION, eventSchema } from '../../../src/report/events.js'
 
-/**
- * A text that breaks out of a page, a terminal, an XML file or a Markdown table that does not
- * escape.
- */
+/** A text that breaks any page, terminal, XML file or Markdown table that fails to escape it. */
 export const HOSTILE = `</script><img src=x onerror="alert(1)">\`'|\u0007\u001b[31m\u200b]]>`
 
-/** Five thousand rows in which one side lacks two. */
+/** Five thousand rows, of which the subject will lack two. */
 const ROWS = ['i INTEGER', ...Array.from({ length: 5000 }, (_, index) => String(index))]
 
 const CASE = `-- goldeneye case 1
@@ -26,12 +23,12 @@ const step = (text: string, reference = 'done', subject = reference) => ({
   subject,
 })
 
-/** A report's text without the contents of its blobs, which hang on the version of zlib. */
+/** Removes the contents of blobs from a report, because they depend on the zlib version. */
 export function withoutBlobs(text: string): string {
   return text.replaceAll(/ge1:[\w-]+/g, 'ge1:...')
 }
 
-/** Events as a log would hold them: numbered, one a second. */
+/** Numbers events as a log would, one second apart. */
 export function numbered(bodies: readonly EventBody[]): readonly RunEvent[] {
   return bodies.map((body, seq) =>
     eventSchema.parse({ v: EVENT_VERSION, seq, t: seq * 1000, ...body }),
@@ -80,7 +77,7 @@ const targets: readonly EventBody[] = [
   },
 ]
 
-/** A finished case of forty statements that both oracles judge; `more` replaces what is said. */
+/** A finished case with forty statements that both oracles judge. `more` overrides its fields. */
 export function finishedCase(
   index: number,
   more: Partial<Extract<EventBody, { type: 'case-finished' }>> = {},
@@ -118,7 +115,7 @@ interface Told {
   readonly observed?: string
 }
 
-/** The events of one finding from the first sight to its name. */
+/** The events of one finding, from opened to closed. */
 export function findingEvents(told: Told): readonly EventBody[] {
   const mismatch = {
     kind: 'mismatch' as const,
@@ -166,8 +163,8 @@ export function findingEvents(told: Told): readonly EventBody[] {
 }
 
 /**
- * A run with everything in it: findings with hostile, invisible and endless values, incidents, a
- * lost node.
+ * A run that exercises all reports: findings with hostile, invisible and very long values, an
+ * incident and an unresponsive node.
  */
 export function syntheticRun(): readonly RunEvent[] {
   const wide = `SELECT ${'very_long_column_name, '.repeat(40)}1`
@@ -220,7 +217,7 @@ export function syntheticRun(): readonly RunEvent[] {
   ])
 }
 
-/** A run that was cut short in a storm, in which the last session has a hostile name and was not let in. */
+/** A run that was cut short in a connection storm. Its last session has a hostile name and was rejected. */
 export function cutStorm(sessions: number): readonly RunEvent[] {
   const waits = Array.from({ length: sessions }, (_, number) =>
     ['connect', 'SET', 'ATTACH', 'CREATE TABLE', 'INSERT', 'SELECT', 'DETACH'].map((what, at) => ({

@@ -13,11 +13,11 @@ test.each([
   ['\u{e0041}', '\\u{e0041}'],
   ['é😀漢', 'é😀漢'],
   ['', ''],
-])('what cannot be seen is shown: %j', (text, expected) => {
+])('escapes invisible characters: %j', (text, expected) => {
   expect(visible(text)).toBe(expected)
 })
 
-test('nothing that moves a cursor or hides is left', () => {
+test('no control or format character survives', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       expect(visible(text)).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}]/u)
@@ -29,7 +29,7 @@ test('lines keep their indent', () => {
   expect(visibleLines('a\n  b \n')).toEqual(['a', '  b␣', ''])
 })
 
-test('numbers with units', () => {
+test('formats numbers with units', () => {
   expect([0, 999, 1284, 1234567].map(formatCount)).toEqual(['0', '999', '1 284', '1 234 567'])
   const parts = [0, 1, 995, 999, 1000].map((part) => percent(part, 1000))
   expect(parts).toEqual(['0 %', '1 %', '99 %', '99 %', '100 %'])
@@ -43,14 +43,14 @@ test('numbers with units', () => {
   ])
 })
 
-test('lines that one side lacks are marked, as bags', () => {
+test('marks the lines that one side lacks, comparing as multisets', () => {
   const { reference, subject } = sideBySide('h\n1\n1\n2', 'h\n2\n1\n3')
   const marked = (side: typeof reference) => side.lines.filter((line) => line.differs)
   expect(marked(reference).map((line) => line.text)).toEqual(['1'])
   expect(marked(subject).map((line) => line.text)).toEqual(['3'])
 })
 
-test('the same lines in another order are marked by place', () => {
+test('marks reordered lines by position', () => {
   const { reference } = sideBySide('h\n1\n2\n3', 'h\n2\n1\n3')
   expect(reference.lines.map((line) => line.differs)).toEqual([false, true, true, false])
 })
@@ -63,7 +63,7 @@ test('in a line that differs, the cells that differ are marked', () => {
   expect(cells(subject)).toEqual([['B'], ['x', 'y', 'z']])
 })
 
-test('a long value shows its heading, then what differs, and counts the rest', () => {
+test('a long value shows its header, then the differing lines, and counts the rest', () => {
   const rows = Array.from({ length: 5000 }, (_, index) => `${index}`)
   const { reference } = sideBySide(
     ['i INTEGER', ...rows].join('\n'),

@@ -4,7 +4,7 @@ import { loadText } from '../../../src/report/loads.js'
 import { summarize } from '../../../src/report/summary.js'
 import { cutStorm, HOSTILE } from './synthetic-run.js'
 
-test('a storm that the endpoint did not survive still says what was waited for, and why', () => {
+test('reports wait times and connection failures even if the endpoint was lost', () => {
   const summary = summarize(cutStorm(20))
   expect(summary.loads.map(loadText)).toEqual([
     'attach-storm #0: 21 sessions in 7.0 s, 20 connections (2.9/s), 120 statements (17/s)',

@@ -21,7 +21,7 @@ const bind = (statement: string, values: Buffer[], results: 'text' | 'binary') =
 const describe = (name: string) => serialize.describe({ type: 'S', name })
 const execute = (rows: number) => serialize.execute({ rows })
 
-/** Bytes of the client, then what the server answers. */
+/** The client's bytes, and the server's response. */
 type Exchange = readonly [client: Buffer, server: Buffer]
 
 export const pack = (...messages: readonly Buffer[]) => Buffer.concat(messages)
@@ -84,7 +84,10 @@ const rowsOf = (text: string) => pack(copyData(text), message('c'))
 const copied = pack(copyIn, done, ready)
 const extended = (sql: string) => pack(parse('', sql, []), bind('', [], 'text'), execute(0), sync())
 
-/** Clients that send the rows of a COPY before the server asks for them. Each loads `a` into a and `b` into b. */
+/**
+ * Clients that send COPY data before the server asks for it. Each loads `a` into table a and `b`
+ * into table b.
+ */
 export const earlyRows: Readonly<Record<string, readonly Exchange[]>> = {
   'one COPY after the other': [
     [pack(query('COPY a FROM STDIN'), rowsOf('a\n')), copied],
@@ -118,7 +121,7 @@ const keeps = (unheeded: Buffer, sqlstate: string): readonly Exchange[] => [
   [pack(bind('s', [], 'text'), execute(0), sync()), pack(message('2'), done, ready)],
 ]
 
-/** The server still has `SELECT 1` under the name that is executed last. */
+/** Exchanges after which the executed statement name still means `SELECT 1` on the server. */
 export const keptStatements: Readonly<Record<string, readonly Exchange[]>> = {
   'a Parse that fails': keeps(parse('s', 'SELECT 2', []), '42P05'),
   'a Close and a Parse that are skipped': keeps(

@@ -9,7 +9,7 @@ import { done, earlyRows, exchanges, keptStatements, pack, query, ready } from '
 
 const ALL = { ...exchanges, ...earlyRows, ...keptStatements }
 
-/** What is written of these exchanges when the bytes arrive in packets of these sizes. */
+/** Returns the trace of these exchanges when their bytes arrive in packets of these sizes. */
 function recorded(names: readonly string[], sizes: readonly number[]): readonly TraceLine[] {
   const lines: TraceLine[] = []
   const log = new TraceLog(
@@ -36,7 +36,7 @@ function recorded(names: readonly string[], sizes: readonly number[]): readonly 
 const replayed = (lines: readonly TraceLine[]) =>
   convertTrace(lines.map((line) => JSON.stringify(line)).join('\n'), 'recorded.jsonl')
 
-test('the packets in which messages arrive make no difference', () => {
+test('the trace does not depend on packet boundaries', () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 20 })
   const names = fc.array(fc.constantFrom(...Object.keys(ALL)), { maxLength: 12 })
   fc.assert(
@@ -85,7 +85,7 @@ test('a recording is replayed as it was sent', () => {
   ])
 })
 
-test.each(Object.keys(earlyRows))('rows that are sent early belong to their COPY: %s', (name) => {
+test.each(Object.keys(earlyRows))('early COPY data is assigned to its COPY: %s', (name) => {
   const { plan } = replayed(recorded([name, 'simple'], [1 << 20]))
   expect(statementsOf(plan).slice(-3)).toMatchObject([
     { sql: 'COPY a FROM STDIN', copyData: { text: 'a\n' } },
@@ -94,11 +94,11 @@ test.each(Object.keys(earlyRows))('rows that are sent early belong to their COPY
   ])
 })
 
-test.each(Object.keys(keptStatements))('a prepared statement stays after %s', (name) => {
+test.each(Object.keys(keptStatements))('a prepared statement survives %s', (name) => {
   expect(statementsOf(replayed(recorded([name], [1 << 20])).plan).at(-1)?.sql).toBe('SELECT 1')
 })
 
-test('statements are replayed in the order of their answers, so that none waits for a lock', () => {
+test('statements are replayed in response order, so that none waits for a lock', () => {
   const lines: TraceLine[] = []
   const log = new TraceLog(
     (line) => lines.push(line),

@@ -29,7 +29,7 @@ async function all(
   return events
 }
 
-test('what was written is read in its order, and nobody else can read it', async () => {
+test('spooled events are read back in order, and are encrypted on disk', async () => {
   const { place, writer } = newTraffic()
   const session = new FollowedSession(() => writer, 3, { user: 'app' })
   session.client(Buffer.from('p: a password'))
@@ -49,13 +49,13 @@ test('what was written is read in its order, and nobody else can read it', async
   expect(events[1]?.us).toBe(7)
 })
 
-test('without room a session is left out until it rests and there is room again', async () => {
+test('if the spool is full, a session is skipped until it is idle and there is room again', async () => {
   const { place, writer } = newTraffic(1)
   const other = newTraffic()
   let present = writer
   const session = new FollowedSession(() => present, 1, {})
   session.server(ready)
-  // Nobody reads meanwhile, and each part holds one request.
+  // There is no reader yet, and each spool file holds one request.
   for (let request = 0; request < 6; request += 1) {
     session.client(query('SELECT 1'))
     session.server(ready)

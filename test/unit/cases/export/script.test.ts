@@ -38,7 +38,7 @@ CREATE TABLE \${db:x}.main.u AS SELECT 1 AS one;
 SELECT i FROM t ORDER BY i;
 `
 
-/** Runs the script of the case against DuckDB behind the lab's protocol server. */
+/** Runs the exported script against DuckDB, served by the lab's protocol server. */
 async function runAgainst(
   mutant?: MutantName,
 ): Promise<{ readonly code: number; readonly text: string }> {
@@ -68,7 +68,7 @@ async function runAgainst(
   })
 }
 
-test('a script runs a case on both sides and says that they agree', async () => {
+test('the script runs a case on both sides and reports that they agree', async () => {
   const { code, text } = await runAgainst()
   expect(text).toContain('Both answer alike.')
   expect(text).toContain('step 13 of 13, session b: SELECT i FROM t ORDER BY i')
@@ -76,14 +76,14 @@ test('a script runs a case on both sides and says that they agree', async () => 
   expect(code).toBe(0)
 })
 
-test('a script says where they part', async () => {
+test('the script reports where the sides differ', async () => {
   const { code, text } = await runAgainst('nulls-order-swapped')
   expect(text).toContain('THEY DIFFER: the order of the rows')
   expect(text).toContain('They differ in 1 place.')
   expect(code).toBe(1)
 })
 
-test('an endpoint that is not there is said, with how to name one', async () => {
+test('the script prints its usage if the endpoint is unreachable', async () => {
   const file = join(folder, 'nobody.mjs')
   writeFileSync(
     file,

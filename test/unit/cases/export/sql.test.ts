@@ -5,7 +5,7 @@ import { splitStatements } from '../../../../src/sql/split.js'
 
 const sqlOf = (text: string) => exportSql(parseCase(text, 'x.sql'))
 
-test('a script for a shell: literals for parameters, names for placeholders, sessions as comments', () => {
+test('inlines parameters, fills in placeholders, and writes sessions as comments', () => {
   const text = `-- goldeneye case 1
 -- finding: GE-7f3a9c21   oracle: differential   kind: value
 -- @session a
@@ -53,13 +53,13 @@ SELECT '\${secret:key}';
   `)
 })
 
-test('a plain case stays what it is', () => {
+test('exports a plain case unchanged', () => {
   expect(sqlOf('SELECT 1;\nSELECT 2 -- two\n;\n')).toBe(
     '-- a case\n-- In a shell: duckdb < this.sql, or psql -f this.sql\n\nSELECT 1;\nSELECT 2;\n',
   )
 })
 
-test('what is broken on purpose takes nothing with it', () => {
+test('deliberately broken SQL does not swallow the next statement', () => {
   const broken = ["SELECT 'open", '/* open', 'SELECT "open', 'SELECT 1 $$open', ';', '-- x', '']
   for (const sql of broken) {
     const text = sqlOf(`-- goldeneye case 1\n-- @batch\n${sql}\n-- @end\nSELECT 42;\n`)
@@ -67,7 +67,7 @@ test('what is broken on purpose takes nothing with it', () => {
   }
 })
 
-test('COPY becomes INSERT, or is left out with its reason', () => {
+test('COPY becomes INSERT, or is commented out with a reason', () => {
   const text = sqlOf(
     'COPY t FROM stdin;\n1\tit\'s\n\\.\n-- @data "2"\nCOPY t FROM stdin;\n-- @data hex 00\nCOPY t FROM stdin;\n',
   )

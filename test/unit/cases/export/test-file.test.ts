@@ -49,7 +49,7 @@ async function exported(whole: Case): Promise<string> {
   return exportTest(whole, { name: 'test/x', answers: referenceAnswers({ plan, reference }) })
 }
 
-/** The records of an exported file, in which DuckDB's answers are others than those that the file gives. */
+/** Lists the records of an exported file whose expected result differs from DuckDB's. */
 function wrongIn(text: string, answers: readonly StepRecord[]): readonly string[] {
   const records = text
     .replace(/\n$/, '')
@@ -73,7 +73,7 @@ function wrongIn(text: string, answers: readonly StepRecord[]): readonly string[
 }
 
 describe('a case as a .test file', () => {
-  test('has connections, literals, results, classes of errors, and comments for the rest', async () => {
+  test('has connections, literals, results and error classes, and comments for the rest', async () => {
     const text = `-- goldeneye case 1
 -- finding: GE-7f3a9c21   oracle: differential   kind: value
 CREATE TABLE t (i INTEGER, s VARCHAR, d DECIMAL(4,2), b BOOLEAN);
@@ -172,7 +172,7 @@ BEGIN; SELECT 'a'; SELECT x; SELECT 'b'
     `)
   })
 
-  test('has a place for what placeholders name', async () => {
+  test('fills in placeholders', async () => {
     const text = `CREATE TABLE \${schema}.t (i INTEGER);
 ATTACH '\${dir:lake}/x.db' AS \${db:lake};
 SELECT '\${dir:lake}', '\${schema:y}';
@@ -213,7 +213,7 @@ SELECT * FROM t;
   test.each([
     ['typed-mutations', typedMutations],
     ['queries', queries],
-  ])('%s: is read back as the same statements, and holds on DuckDB', async (_, workload) => {
+  ])('%s: reads back as the same statements, and passes on DuckDB', async (_, workload) => {
     // The format cannot hold the data of COPY FROM STDIN.
     const supports = (capability: string) => !capability.startsWith('copy-from-stdin')
     const context = { supports, maxSteps: 60 }
@@ -230,7 +230,7 @@ SELECT * FROM t;
   })
 })
 
-describe('lines of a record', () => {
+describe('the SQL of a record', () => {
   test.each([
     ['SELECT 1', 'SELECT 1'],
     ['SELECT 1,\n  2', 'SELECT 1,\n  2'],
@@ -246,7 +246,7 @@ describe('lines of a record', () => {
     expect(recordText(sql)).toBe(lines)
   })
 
-  test('results are sorted by text as the runner sorts them, and hashed where a line cannot hold them', () => {
+  test('sorts results as text like the runner, and hashes values that do not fit on a line', () => {
     const type = (name: string) => ({ kind: 'duckdb' as const, name })
     const columns = [
       { name: 'a', type: type('BOOLEAN') },

@@ -18,8 +18,9 @@ import { readGuidance } from '../../../../src/runner/guidance/guidance-file.js'
 import { readProfileFile } from '../../../../src/targets/profile/profile-file.js'
 
 /**
- * Files of this project with parts that were taken out, doubled, or replaced by what breaks readers. Each is read or
- * refused with a sentence, and no small file gives very much.
+ * Fuzzes the readers with this project's files, with parts removed, duplicated or replaced by
+ * hostile text. Each file must be read or rejected with a UsageError, and no small file may expand
+ * hugely.
  */
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-altered-'))
@@ -63,7 +64,7 @@ function written(name: string, text: string): string {
   return join(folder, name)
 }
 
-/** More characters than this come out of no small file. */
+/** The most SQL, in characters, that a small file may expand to. */
 const GIVEN_MAX = 2_000_000
 
 async function asCase(path: string): Promise<void> {
@@ -129,7 +130,7 @@ const change = fc.record({
   put: fc.option(fc.nat({ max: HOSTILE.length - 1 }), { nil: undefined }),
 })
 
-/** Takes out a part; puts something in its place, or itself twice. */
+/** Replaces each chosen part with a hostile text, or duplicates it. */
 function altered(text: string, changes: readonly { from: number; length: number; put?: number }[]) {
   return changes.reduce((current, { from, length, put }) => {
     const start = Math.floor((from / 10_000) * current.length)
@@ -142,7 +143,7 @@ function altered(text: string, changes: readonly { from: number; length: number;
   }, text)
 }
 
-test.each(READERS)('%s are read or refused with a sentence', async (_, samples, read) => {
+test.each(READERS)('corrupted %s are read or rejected with a message', async (_, samples, read) => {
   const runs = Number(process.env.ALTERED_RUNS ?? 60)
   await fc.assert(
     fc.asyncProperty(
@@ -164,7 +165,7 @@ test.each(READERS)('%s are read or refused with a sentence', async (_, samples, 
   )
 })
 
-test('the text of a blob is read or refused with a sentence, too', async () => {
+test('a blob with corrupted text is read or rejected with a message', async () => {
   const text = readFileSync(at('promises/stored/cases/everything.case.sql'), 'utf8')
   await fc.assert(
     fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {

@@ -56,7 +56,7 @@ describe.each(Object.entries(FILES))('%s, with two databases', (name, lines) => 
   const path = join(folder, name)
   writeFileSync(path, `${lines.join('\n')}\n`)
 
-  test('is the case of the one with more statements, and says so', async () => {
+  test('loads the database with more statements, and reports that', async () => {
     const { case: read, found, skipped, remarks } = await loadCase(path)
     expect(texts(read.plan)).toEqual(sentTo('shop'))
     expect(found).toBe(SENT.length)
@@ -66,7 +66,7 @@ describe.each(Object.entries(FILES))('%s, with two databases', (name, lines) => 
     ])
   })
 
-  test('is that of the other one where it is named', async () => {
+  test('loads the database that --from-database names', async () => {
     const { case: read } = await loadCase(path, { fromDatabase: 'blog' })
     expect(texts(read.plan)).toEqual(sentTo('blog'))
     await expect(loadCase(path, { fromDatabase: 'wiki' })).rejects.toThrow(
@@ -74,7 +74,7 @@ describe.each(Object.entries(FILES))('%s, with two databases', (name, lines) => 
     )
   })
 
-  test('is the same in pieces', async () => {
+  test('gives the same steps when streamed', async () => {
     const stream = await openCaseStream(path, { fromDatabase: 'blog', pieceLength: 100 })
     const steps = []
     for await (const part of stream.parts()) steps.push(...part.steps)

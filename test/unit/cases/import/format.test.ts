@@ -21,6 +21,6 @@ test.each([
   ['{"kind":"sql","session":"a","sql":"SELECT 1"}', 'trace'],
   ['SELECT 1, 2;', 'sql'],
   ['statement ok\nSELECT 1', 'test'],
-])('a text without a name is known by its beginning: %s', (text, format) => {
+])('detects the format from the content: %s', (text, format) => {
   expect(findReaderByContent(text)?.format).toBe(format)
 })

@@ -41,14 +41,14 @@ test.each([
     ':201: more than 100',
   ],
   ['the turns of a loop', 'turns.test', 'loop i 0 1e400\n\nendloop\n', 'two whole numbers'],
-])('%s without end', async (_, name, text, says) => {
+])('rejects unbounded input: %s', async (_, name, text, says) => {
   const path = join(folder, name)
   writeFileSync(path, text)
   await expect(loadCase(path)).rejects.toThrow(UsageError)
   await expect(loadCase(path)).rejects.toThrow(says)
 })
 
-test('loops with nothing inside are left out, and not turned', async () => {
+test('skips huge empty loops without running them to the end', async () => {
   const path = join(folder, 'empty.test')
   const loops = 'loop i 0 20000\n\nloop j 0 20000\n\nendloop\n\nendloop\n\n'
   writeFileSync(path, `statement ok\nSELECT 1\n\n${loops}statement ok\nSELECT 2\n`)
@@ -57,20 +57,20 @@ test('loops with nothing inside are left out, and not turned', async () => {
   expect(skipped).toMatchObject([{ reason: expect.stringContaining('its loops'), count: 1 }])
 })
 
-test('included files that include each other are read up to a limit', async () => {
+test('limits the number of nested includes', async () => {
   for (let at = 0; at < 12; at += 1)
     writeFileSync(join(folder, `part${at}.sql`), `\\ir part${at + 1}.sql\n`.repeat(3))
   writeFileSync(join(folder, 'part12.sql'), 'SELECT 1;')
   await expect(loadCase(join(folder, 'part0.sql'))).rejects.toThrow('more than 1 000 files')
 })
 
-test('a small gzip file that holds very much', async () => {
+test('rejects a gzip bomb', async () => {
   const path = join(folder, 'much.sql.gz')
   writeFileSync(path, gzipSync(Buffer.alloc(TEXT_LENGTH_MAX + 1), { level: 1 }))
   await expect(loadCase(path)).rejects.toThrow('holds more than 64 million characters')
 })
 
-test.skipIf(process.platform === 'win32')('what is no file says what it is', async () => {
+test.skipIf(process.platform === 'win32')('explains why a path is not a regular file', async () => {
   mkdirSync(join(folder, 'folder.sql'))
   symlinkSync('circle.sql', join(folder, 'circle.sql'))
   execFileSync('mkfifo', [join(folder, 'pipe.sql')])

@@ -21,7 +21,7 @@ function file(name: string, content: string | Uint8Array): string {
   return path
 }
 
-test('plain SQL loads without the lines of a shell', async () => {
+test('plain SQL loads without its shell commands', async () => {
   const path = file(
     'a.sql',
     '\ufeff.mode csv\n\\timing on\nCREATE TABLE t (i INT);\nFROM t;\n.quit',
@@ -78,13 +78,13 @@ test.each([
   ['x.txt', 'Dear diary', 'the format of this file is not recognized'],
   ['latin1.sql', new Uint8Array([0x27, 0xe9, 0x27]), 'this is not UTF-8 text'],
   ['bad.case.sql', "SELECT 1;\nSELECT 'a", 'bad.case.sql:2: a quote or comment opens here'],
-])('%s is refused in words', async (name, content, message) => {
+])('%s is rejected with a message', async (name, content, message) => {
   const path = content === undefined ? join(folder, name) : file(name, content)
   await expect(loadCase(path)).rejects.toThrow(UsageError)
   await expect(loadCase(path)).rejects.toThrow(message)
 })
 
-test('a folder is refused in words', async () => {
+test('a folder is rejected with a message', async () => {
   const path = join(folder, 'folder.sql')
   mkdirSync(path)
   await expect(loadCase(path)).rejects.toThrow('this is a folder')
@@ -93,9 +93,9 @@ test('a folder is refused in words', async () => {
 const SEEDS = fileURLToPath(new URL('../../../../corpus/seeds/', import.meta.url))
 const seeds = readdirSync(SEEDS).filter((name) => name.endsWith('.case.sql'))
 
-test('there are seeds', () => expect(seeds.length).toBeGreaterThan(3))
+test('the seed corpus is not empty', () => expect(seeds.length).toBeGreaterThan(3))
 
-test.each(seeds)('%s says what DuckDB does, and is the same when written again', async (name) => {
+test.each(seeds)('%s expects what DuckDB does, and survives printing and parsing', async (name) => {
   const { case: seed } = await loadCase(join(SEEDS, name))
   expect(parseCase(printCase(seed), name)).toEqual(seed)
   const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
@@ -121,14 +121,14 @@ test.each(seeds)('%s says what DuckDB does, and is the same when written again',
   instance.closeSync()
 })
 
-test('a NUL byte in a statement is refused with its line, in a value that is made of one it is not', async () => {
+test('rejects a NUL byte with its line, but accepts chr(0)', async () => {
   const path = file('nul.sql', 'SELECT 1;\nSELECT 2;\nSELECT \0 3;\n')
   await expect(loadCase(path)).rejects.toThrow(`${path}:3: a NUL byte stands in this statement`)
   const { case: loaded } = await loadCase(file('chr.sql', "SELECT 'a' || chr(0);"))
   expect(loaded.plan.steps).toHaveLength(1)
 })
 
-test('a file that is too large for one case is refused before it is read, with the limit', async () => {
+test('rejects an oversized file before reading it, and names the limit', async () => {
   const path = file('dump.sql', 'SELECT 1;')
   truncateSync(path, TEXT_LENGTH_MAX + 1024 * 1024)
   await expect(loadCase(path)).rejects.toThrow(/has 65 MB or more, and the limit is 64 MB/)
@@ -145,16 +145,19 @@ test('a csvlog that begins in the middle of an entry is read from the next one o
   expect(skipped).toMatchObject([{ reason: 'is cut off at the beginning of the log', count: 1 }])
 })
 
-test.each(['pg-1  | ', '[pod/pg-0/postgres] '])('a log is read behind %s', async (lead) => {
-  const lines = ['LOG:  statement: SELECT', '\t1', 'LOG:  statement: SELECT 2'].map((text) =>
-    text.startsWith('\t') ? text : `2026-01-02 03:04:05.678 UTC [71] ${text}`,
-  )
-  const path = file('compose.log', lines.map((line) => `${lead}${line}\n`).join(''))
-  const { case: loaded } = await loadCase(path)
-  expect(statementsOf(loaded.plan).map(({ sql }) => sql)).toEqual(['SELECT\n1', 'SELECT 2'])
-})
+test.each(['pg-1  | ', '[pod/pg-0/postgres] '])(
+  'reads a log with the container prefix %s',
+  async (lead) => {
+    const lines = ['LOG:  statement: SELECT', '\t1', 'LOG:  statement: SELECT 2'].map((text) =>
+      text.startsWith('\t') ? text : `2026-01-02 03:04:05.678 UTC [71] ${text}`,
+    )
+    const path = file('compose.log', lines.map((line) => `${lead}${line}\n`).join(''))
+    const { case: loaded } = await loadCase(path)
+    expect(statementsOf(loaded.plan).map(({ sql }) => sql)).toEqual(['SELECT\n1', 'SELECT 2'])
+  },
+)
 
-test('load.sql of EXPORT DATABASE brings its schema and its files along', async () => {
+test('the load.sql of EXPORT DATABASE includes its schema and data files', async () => {
   mkdirSync(join(folder, 'export'))
   file('export/schema.sql', 'CREATE TABLE t (i INTEGER);;\n')
   file('export/t.csv', 'i\n1\n')
@@ -166,7 +169,7 @@ test('load.sql of EXPORT DATABASE brings its schema and its files along', async 
   ])
 })
 
-test('a dump that is no SQL is refused with the command that makes SQL of it', async () => {
+test('rejects a custom-format dump', async () => {
   await expect(loadCase(file('archive.sql', 'PGDMP\x01\x0e'))).rejects.toThrow(
     "this is a dump in PostgreSQL's own format",
   )

@@ -37,7 +37,7 @@ const contract: fc.Arbitrary<ContractFile> = fc.record({
   features: fc.record(kinds, { requiredKeys: [], noNullPrototype: true }),
 })
 
-test('a contract is read as it was printed', () =>
+test('a contract survives printing and reading', () =>
   fc.assert(
     fc.property(contract, (original) => {
       expect(readContract(written(printContract(original)))).toEqual(original)
@@ -50,14 +50,14 @@ test.each([
   ['{"goldeneye": "profile 1"}', 'is no contract of goldeneye', '--output'],
   ['{"goldeneye": "contract 9"}', 'was written by a newer goldeneye (format 9', 'write the file'],
   ['{"goldeneye": "contract 1"}', 'is no contract: endpoint: ', '--output'],
-])('%s is refused with what to do', (text, says, next) => {
+])('%s is rejected with a hint', (text, says, next) => {
   const read = () => readContract(written(text))
   expect(read).toThrow(UsageError)
   expect(read).toThrow(says)
   expect(read).toThrow(expect.objectContaining({ hint: expect.stringContaining(next) }))
 })
 
-test('a file that is not there is refused', () => {
+test('a missing file is rejected', () => {
   expect(() => readContract(join(folder, 'none.json'))).toThrow('there is no contract')
 })
 
@@ -75,7 +75,7 @@ const REFUSAL = {
   error: '42601 syntax error at or near \u001b[31m',
 } as const
 
-test('lost features are told from others that changed', () => {
+test('distinguishes regressed features from other changes', () => {
   const before = of({
     'ASOF JOIN': { is: 'same', run: 'old' },
     CUBE: { is: 'refused' },

@@ -21,7 +21,7 @@ const tables = {
   'calls of table functions': Object.values({ ...OWN_TABLE_CALLS }),
 }
 
-describe('the reference answers every example', () => {
+describe('the reference executes every example', () => {
   test.each(Object.entries(tables))(
     'of the %s',
     async (_, examples) => {
@@ -37,7 +37,7 @@ describe('the reference answers every example', () => {
   )
 })
 
-test('no name stands twice in a kind', () => {
+test('feature names are unique within a kind', () => {
   const names = HAND_WRITTEN.map(({ kind, name }) => `${kind} ${name.toLowerCase()}`)
   expect(new Set(names).size).toBe(names.length)
 })

@@ -3,23 +3,23 @@ import type { Scope, Session, Target } from '../../../../src/model/target.js'
 
 let count = 0
 
-/** A new scope for each place. */
+/** Returns a new scope on each call. */
 export function nextScope(): Scope {
   count += 1
   return { schema: `goldeneye_contract_${count}` }
 }
 
-/** How an endpoint refuses some statements. */
+/** How a fake endpoint rejects some statements. */
 export interface Manners {
   readonly refuses: RegExp
   readonly failure: Omit<Failure, 'kind'>
-  /** It does the statement all the same. */
+  /** Whether it executes the statement despite the error. */
   readonly doesIt?: boolean
-  /** Nothing is answered in the session any more. */
+  /** Whether the session is lost afterward. */
   readonly endsSession?: boolean
 }
 
-/** The same target with another answer to some statements. */
+/** Wraps a target so that it rejects some statements. */
 export function withManners(target: Target, manners: Manners): Target {
   const open: Target['open'] = async (node, scope) =>
     withMannersIn(await target.open(node, scope), manners)

@@ -55,7 +55,7 @@ test.each<[string, Partial<Manners>, string, string | undefined]>([
     'other sessions of the server have open transactions; ask again when they have ended',
   ],
   ['does it all the same', { doesIt: true }, 'refused badly', 'something was changed all the same'],
-])('an endpoint that %s', async (_, manners, behaviour, because) => {
+])('classifies an endpoint that %s', async (_, manners, behaviour, because) => {
   const all = { refuses: /^TRUNCATE/, failure: NOT_SUPPORTED, ...manners }
   expect(await answersOf(all, ['TRUNCATE', 'DELETE'])).toEqual([
     { name: 'DELETE', behaviour: 'same' },
@@ -63,7 +63,7 @@ test.each<[string, Partial<Manners>, string, string | undefined]>([
   ])
 })
 
-test('a feature whose setup is refused is refused, and says by what', async () => {
+test('a feature counts as rejected if its setup is, and names that statement', async () => {
   const manners = { refuses: /^CREATE SEQUENCE/, failure: NOT_SUPPORTED }
   expect(await answersOf(manners, ['nextval'])).toEqual([
     { name: 'nextval', behaviour: 'refused', because: 'already refused is CREATE SEQUENCE ids' },

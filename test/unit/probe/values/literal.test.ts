@@ -36,7 +36,7 @@ test.each<[string, ProbeValue, string, string | undefined]>([
   if (postgres !== undefined) expect(literal(value, type, 'postgres')).toBe(postgres)
 })
 
-test("PostgreSQL's texts of arrays and dates", () => {
+test('formats arrays and dates as PostgreSQL text', () => {
   const items = ['a"b', null, 'NULL', 'back\\slash']
   expect(arrayText(items, parseDuckType('VARCHAR'))).toBe('{"a\\"b",NULL,"NULL","back\\\\slash"}')
   expect(textFor('0044-03-15 (BC)', parseDuckType('DATE'), 'postgres')).toBe('0044-03-15 BC')

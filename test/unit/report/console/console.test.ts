@@ -27,7 +27,7 @@ function stateOf(events: readonly RunEvent[]): LiveState {
 const opened = syntheticRun().findIndex((event) => event.type === 'finding-opened')
 
 describe('the live block', () => {
-  test('says whether it works, whether it is any good, what it found and what it does', () => {
+  test('shows progress, execution rate, findings and current activity', () => {
     const lines = liveBlock(stateOf(syntheticRun()), {
       elapsedMs: 60_000,
       columns: 100,
@@ -43,13 +43,13 @@ describe('the live block', () => {
     `)
   })
 
-  test('says what is being followed up', () => {
+  test('shows the mismatch that is being triaged', () => {
     const state = stateOf(syntheticRun().slice(0, opened + 1))
     const lines = liveBlock(state, { elapsedMs: 40_000, columns: 100, color: false })
     expect(lines.at(-1)).toBe('now        following up a type mismatch in typed-mutations #1817')
   })
 
-  test('stands before the first event, and warns where little is executed on both', () => {
+  test('renders before the first event, and warns if few statements run on both sides', () => {
     const options = { elapsedMs: 0, columns: 100, color: false }
     expect(liveBlock(new LiveState(), options)[0]).toBe('goldeneye  starting')
     const poor = Array.from({ length: 5 }, (_, index) =>
@@ -66,7 +66,7 @@ describe('the live block', () => {
   })
 })
 
-describe('lines of a log that nobody watches', () => {
+describe('progress lines without a terminal', () => {
   test('are logfmt', () => {
     expect(logfmt({ a: 1, b: 'x y', c: '', d: 'k="v"', e: undefined })).toBe(
       'a=1 b="x y" c="" d="k=\\"v\\""',
@@ -76,7 +76,7 @@ describe('lines of a log that nobody watches', () => {
     )
   })
 
-  test('count a mismatch that was not seen again apart from the findings', () => {
+  test('count an unreproduced mismatch separately from the findings', () => {
     const seen = { index: 1, kind: 'value', summary: 's', reference: '1', subject: '2' }
     const unconfirmed = { ...seen, status: 'unconfirmed' } as const
     const once = findingEvents({ ...unconfirmed, id: 'GE-00000001' })
@@ -85,7 +85,7 @@ describe('lines of a log that nobody watches', () => {
     expect(line).toContain(' findings=1 not_seen_again=1 ')
   })
 
-  test('are one an event, and none for what only counts', () => {
+  test('are printed for notable events only', () => {
     const lines = syntheticRun()
       .slice(opened - 2, opened + 5)
       .map(eventLine)
@@ -107,13 +107,13 @@ describe('the final summary', () => {
   test.each([
     ['other', /^! 1\.0 s {2}lab, it was full$/m],
     ['node-killed', /^! 1\.0 s {2}node killed: lab, it was full$/m],
-  ] as const)('an incident of the kind %s', (kind, line) => {
+  ] as const)('prints an incident of the kind %s', (kind, line) => {
     const incident = { type: 'incident', kind, target: 'lab', detail: 'it was full' } as const
     const summary = summarize(numbered([started, incident]))
     expect(finalSummary(summary, { color: false, folder }).join('\n')).toMatch(line)
   })
 
-  test('shows the only remark of its kind beside many of others', () => {
+  test('many remarks of one kind do not hide the only one of another', () => {
     const many = Array.from({ length: 9 }, (_, index) => index)
     const lost = many.map(
       (n) => ({ type: 'target-lost', target: `n${n}`, reason: 'gone' }) as const,
@@ -171,20 +171,20 @@ describe('the final summary', () => {
     `)
   })
 
-  test('sends nothing to the terminal that a value says', () => {
+  test('escapes control characters in values', () => {
     const text = finalSummary(summarize(syntheticRun()), { color: false, folder }).join('\n')
     expect(HOSTILE).toContain('\u001b')
     expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u)
   })
 
-  test('says how to go on with a case whose reduction was cut short', () => {
+  test('prints the reduce command for a case whose reduction was cut short', () => {
     const cut = syntheticRun().map((one) => ('minimal' in one ? { ...one, minimal: false } : one))
     expect(finalSummary(summarize(cut), { color: false, folder })).toContain(
       "    reduce     npx --no-install goldeneye reduce reports/a-run/findings/GE-00c0ffee/case.sql --subject 'lab:mutant=blob raw'  # not minimal yet",
     )
   })
 
-  test('is painted only when asked', () => {
+  test('uses color if asked', () => {
     const [first] = finalSummary(summarize(syntheticRun()), { color: true, folder })
     expect(first?.startsWith(`${ESCAPE}[35m3 findings`)).toBe(true)
   })
@@ -236,7 +236,7 @@ describe('the live console', () => {
     return text
   }
 
-  test('keeps findings and incidents above the block, and takes the block away', () => {
+  test('keeps findings and incidents above the block, and erases the block at the end', () => {
     const left = screenAfter(watch(true))
     expect(left).toMatchInlineSnapshot(`
       [
@@ -248,7 +248,7 @@ describe('the live console', () => {
     `)
   })
 
-  test('says in a log only once that a mismatch was seen', () => {
+  test('logs identical mismatches only once', () => {
     const seen = ['UPDATE', 'UPDATE', 'DELETE'].map((tag, index) => {
       const answers = { reference: '', subject: '', ignored: [] }
       const mismatch = { kind: 'mismatch', mismatch: 'tag', summary: tag, ...answers } as const
@@ -258,14 +258,17 @@ describe('the live console', () => {
     expect(watch(false, numbered(seen)).match(/index=\d/g)).toEqual(['index=0', 'index=2'])
   })
 
-  test('writes no control sequence where nobody watches', () => {
+  test('writes no control sequences without a terminal', () => {
     const text = watch(false)
     expect(text).not.toContain('\u001b')
     expect(text.trimEnd().split('\n')).toHaveLength(3 + 3 * 4 + 1 + 1)
   })
 })
 
-/** What is left on a screen that knows two sequences: so many lines up, and erase to the end. */
+/**
+ * Simulates a screen that supports two sequences, cursor up and erase to end, and returns its final
+ * lines.
+ */
 function screenAfter(text: string): readonly string[] {
   const lines: string[] = ['']
   for (const part of text.split(new RegExp(`(${ESCAPE}\\[\\d+[AJ]|\n)`))) {

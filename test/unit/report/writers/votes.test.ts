@@ -10,7 +10,7 @@ const VOTES = [
   { voter: 'the subject again', says: 'differs' as const, detail: HOSTILE },
 ]
 
-/** The synthetic run, its findings closed with votes. */
+/** The synthetic run, with attribution results on its findings. */
 function runWithVotes(votes: typeof VOTES) {
   const bodies = syntheticRun().map(({ v: _v, seq: _seq, t: _t, ...body }): EventBody => {
     if (body.type !== 'finding-closed') return body as EventBody
@@ -19,7 +19,7 @@ function runWithVotes(votes: typeof VOTES) {
   return summarize(numbered(bodies))
 }
 
-test('the truth table stands in the issue text and on the page, and is safe there', () => {
+test('the issue text and the page have the attribution table, escaped', () => {
   const summary = runWithVotes(VOTES)
   const finding = summary.findings[0]
   if (!finding) throw new Error('no finding')
@@ -34,7 +34,7 @@ test('the truth table stands in the issue text and on the page, and is safe ther
   expect(page).not.toContain('<img src=x')
 })
 
-test('a finding without votes has no table', () => {
+test('a finding without attribution runs has no table', () => {
   const summary = runWithVotes([])
   const finding = summary.findings[0]
   if (!finding) throw new Error('no finding')
@@ -42,7 +42,7 @@ test('a finding without votes has no table', () => {
   expect(findingArticle(finding, summary, 'reports/run').text).not.toContain('who was asked')
 })
 
-test('a record from before there were votes is read as one without', () => {
+test('an older event without attribution runs is read as having none', () => {
   const [first] = summarize(numbered([started, ...syntheticRun()])).findings
   expect(first?.votes).toEqual([])
 })

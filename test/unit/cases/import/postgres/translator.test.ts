@@ -8,7 +8,7 @@ import { evaluateInDuckDB } from '../../../../../src/targets/duckdb/evaluate.js'
 const OF_DUMP = { isPostgres: true }
 const BY_HAND = { isPostgres: false }
 
-/** What each statement becomes: its texts, and why parts of it are left out. */
+/** Translates each statement to its SQL texts and skip reasons. */
 function translated(origin: typeof OF_DUMP, ...statements: readonly string[]) {
   const translator = new Translator(origin)
   return statements.map((sql) =>
@@ -33,11 +33,11 @@ test.each([
   ['CREATE TRIGGER a BEFORE INSERT ON t EXECUTE FUNCTION f()', 'CREATE TRIGGER'],
   ['CREATE EXTENSION IF NOT EXISTS citext WITH SCHEMA public', 'CREATE EXTENSION'],
   ['CREATE INDEX i ON public.t USING gin (tags)', 'gin indexes'],
-])('%s is left out', (sql, what) => {
+])('%s is skipped', (sql, what) => {
   expect(translated(OF_DUMP, sql)).toEqual([[`only PostgreSQL has ${what}`]])
 })
 
-test('types, defaults and constraints are written as DuckDB has them', () => {
+test('rewrites types, defaults and constraints for DuckDB', () => {
   expect(
     translated(
       OF_DUMP,
@@ -83,7 +83,7 @@ test('types, defaults and constraints are written as DuckDB has them', () => {
   `)
 })
 
-test('below a dump, types that were written by hand stay, and only changed ones are named', () => {
+test('keeps DuckDB types in a dump, and reports only the substituted ones', () => {
   const translator = new Translator(OF_DUMP)
   const sql = 'CREATE TABLE t (a int, b varchar(5), c bool, d timestamp, e datetime, f hugeint)'
   expect(translator.translate(sql)).toEqual([{ sql }])
@@ -91,7 +91,7 @@ test('below a dump, types that were written by hand stay, and only changed ones 
   expect(translator.remarks()).toEqual(['types that DuckDB does not have: inet is text'])
 })
 
-test('values of arrays, bytes and bits are written for their columns, generated ones are left out', () => {
+test('rewrites array, bytea and bit values, and drops those of generated columns', () => {
   const translator = new Translator(OF_DUMP)
   translator.translate(
     'CREATE TABLE public.t (a integer[], b bytea, c bit(3), d integer GENERATED ALWAYS AS ((1)) STORED)',
@@ -128,7 +128,7 @@ test.each([
   expect(translator.translate(sql)).toMatchObject([texts])
 })
 
-test('an array of any texts keeps its elements', () =>
+test('an array of arbitrary strings keeps its elements', () =>
   fc.assert(
     fc.property(fc.array(fc.option(fc.string())), (elements) => {
       const quoted = (text: string) => `"${text.replaceAll(/["\\]/g, '\\$&')}"`
@@ -141,7 +141,7 @@ test('an array of any texts keeps its elements', () =>
     { numRuns: 100 },
   ))
 
-test('a table with an index is changed without it, because DuckDB changes none that has one', () => {
+test('drops and recreates indexes around an ALTER TABLE, as DuckDB requires', () => {
   const statements = [
     'CREATE TABLE t (a integer NOT NULL, b integer)',
     'ALTER TABLE ONLY t ADD CONSTRAINT u UNIQUE (a)',
@@ -156,7 +156,7 @@ test('a table with an index is changed without it, because DuckDB changes none t
   expect(translated(BY_HAND, ...statements)).toEqual(translated(OF_DUMP, ...statements))
 })
 
-test('what applications and editors write is said in words of both sides, whatever the file', () => {
+test('translates common application SQL even if the input is not a dump', () => {
   expect(
     translated(
       BY_HAND,
@@ -215,11 +215,11 @@ test.each([
   'CREATE TABLE t (a text COLLATE NOCASE)',
   'SELECT 7 / 2 AS n ORDER BY n DESC',
   'CREATE INDEX i ON t (a)',
-])('what is DuckDB’s own stays as it is: %s', (sql) => {
+])('leaves DuckDB SQL unchanged: %s', (sql) => {
   expect(new Translator(BY_HAND).translate(sql)).toEqual([{ sql }])
 })
 
-test('a statement becomes the same whichever of its form came before it', () => {
+test('the template cache does not change any translation', () => {
   const statements = [
     "INSERT INTO t VALUES (1, '{x}')",
     'CREATE TABLE t (id int, tags text[], at timestamptz)',
@@ -302,7 +302,7 @@ test.each([
     'stores a random value in each row, so the sides would differ',
   ],
   ["CREATE TABLE u (a text DEFAULT slug('') CHECK (a ~ '^x'))", 'CREATE TABLE u (a text)'],
-])('what has no exact translation is skipped: %s', (sql, expected) => {
+])('skips SQL without an exact translation: %s', (sql, expected) => {
   const setup = [
     'CREATE TABLE t (a text, doc jsonb)',
     "CREATE FUNCTION slug(text) RETURNS text AS 'SELECT $1' LANGUAGE sql",

@@ -31,7 +31,7 @@ test('commands that send a statement end it', () => {
   expect(textsOf('SELECT \\r\nSELECT 2;')).toEqual(['SELECT 2'])
 })
 
-test('a statement with a value that only a run gives is named with its line', () => {
+test('skips a statement that needs a run-time value, and reports its line', () => {
   const text = 'SELECT max(i) AS top FROM t \\gset\nSELECT :top;\nSELECT 2;\nSELECT :DBNAME;\n'
   expect(textsOf(text)).toHaveLength(2)
   expect(reasonsOf(text)).toEqual([
@@ -43,7 +43,7 @@ test('a statement with a value that only a run gives is named with its line', ()
   ])
 })
 
-test('variables are replaced as psql does it, and nothing else with a colon is one', () => {
+test('substitutes variables as psql does, and leaves other colons alone', () => {
   const set = "\\set n 2\n\\set who 'it''s' \\\\ "
   expect(textsOf(`${set}SELECT :n, :'who', :"who", :{?n}, :{?m};`)).toEqual([
     `SELECT 2, 'it''s', "it's", TRUE, FALSE`,
@@ -56,7 +56,7 @@ test('variables are replaced as psql does it, and nothing else with a colon is o
   expect(textsOf('\\set n 1\n\\unset n\nSELECT :n;')).toEqual(['SELECT :n'])
 })
 
-test('conditions are followed, and left out where nobody knows them', () => {
+test('follows conditions, and skips the branches of unknown ones', () => {
   const branches = 'SELECT 1;\n\\elif yes\nSELECT 2;\n\\else\nSELECT 3;\n\\endif\nSELECT 4;'
   expect(textsOf(`\\if off\n${branches}`)).toEqual(['SELECT 2', 'SELECT 4'])
   expect(textsOf(`\\if t\n${branches}`)).toEqual(['SELECT 1', 'SELECT 4'])
@@ -68,7 +68,7 @@ test('conditions are followed, and left out where nobody knows them', () => {
   ])
 })
 
-test('files of the folder are included, with their data and their places', () => {
+test('includes files from the folder, with their data and line numbers', () => {
   mkdirSync(join(folder, 'parts'), { recursive: true })
   writeFileSync(join(folder, 'parts/a.sql'), 'SELECT 2;\n\\ir b.sql\n')
   writeFileSync(join(folder, 'parts/b.sql'), 'SELECT 3')
@@ -99,7 +99,7 @@ test(String.raw`a row \. of a CSV file is a value, as to PostgreSQL 18, and not 
   ])
 })
 
-test('values of \\bind, data in the script, and semicolons inside of a statement', () => {
+test('handles \\bind values, inline COPY data, and semicolons inside a statement', () => {
   expect(textsOf("SELECT $1, $2 \\bind 1 'it''s' \\g")).toEqual(["SELECT '1', 'it''s'"])
   const copy = "COPY t FROM stdin;\n:n isn't \\x\n\\.\nSELECT 1;"
   expect(statementsOf(read(`\\set n 1\n${copy}`).plan)).toMatchObject([
@@ -113,7 +113,7 @@ test('values of \\bind, data in the script, and semicolons inside of a statement
 
 const PLAIN = ['SELECT 1', ';', '\n', ' ', '-- x\n', "'a;b'", '::int', '[1:2]', '(', ')']
 
-test('a script without psql in it reads as a case does, line by line', () =>
+test('a script without psql commands reads like a case file, with the same line numbers', () =>
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...PLAIN)), (parts) => {
       const text = parts.join('')
@@ -137,7 +137,7 @@ const COMMANDS = [
   '\\',
 ]
 
-test('any script is read or refused with its line', () =>
+test('any script is read or rejected with a line number', () =>
   fc.assert(
     fc.property(
       fc.array(fc.constantFrom(...PLAIN, ...COMMANDS, "'", '$$', '\\copy t')),
@@ -153,23 +153,23 @@ test('any script is read or refused with its line', () =>
     { numRuns: 100 },
   ))
 
-describe('the data of a COPY without its last line `\\.`', () => {
+describe('COPY data without the end marker `\\.`', () => {
   test.each([
     ['COPY t FROM stdin;', 'main.sql:2'],
     ['\\copy t from stdin', 'main.sql:2'],
-  ])('is refused with the line of %s', (copy, place) => {
+  ])('is rejected with the line of %s', (copy, place) => {
     expect(() => read(`SELECT 1;\n${copy}\n1\n2\n`)).toThrow(
       `${place}: the data of a COPY has no end`,
     )
   })
 
-  test('is no fault where a directive gives it, or where nothing follows', () => {
+  test('is accepted if a directive supplies the data, or if nothing follows', () => {
     expect(textsOf('-- @data "1"\nCOPY t FROM stdin;\nSELECT 1;\n')).toHaveLength(2)
     expect(textsOf('COPY t FROM stdin;\n\n')).toHaveLength(1)
   })
 })
 
-test('a \\copy without its data is refused, as the file may have been cut off', () => {
+test('rejects a \\copy without data, as the file may be truncated', () => {
   expect(() => read('\\copy t from stdin\n')).toThrow('main.sql:1: the data of a COPY has no end')
 })
 

@@ -10,7 +10,7 @@ test.each([
   ['ru', 'оператор: SELECT 1', 'продолжительность: 1.5 мс  выполнение S_1: SELECT 1'],
   ['tr', 'komut: SELECT 1', 'süre: 1.5 ms  execute S_1: SELECT 1'],
   ['zh_CN', '语句: SELECT 1', '执行时间: 1.5 ms 执行S_1: SELECT 1'],
-])('statements in %s', (_, simple, extended) => {
+])('parses logged statements in %s', (_, simple, extended) => {
   expect(readMessage(simple)).toEqual({
     ...{ durationMs: undefined, what: 'statement', sql: 'SELECT 1' },
   })
@@ -28,7 +28,7 @@ test.each([
   expect(readMessage(message)).toEqual(read)
 })
 
-test('a severity of any language; the SQLSTATE decides on unknown words', () => {
+test('recognizes severities in any language, and falls back to the SQLSTATE', () => {
   expect(['LOGG', 'FEHLER', 'ATTENTION'].map((word) => severityOf(word, ''))).toEqual([
     ...['log', 'error', 'notice'],
   ])

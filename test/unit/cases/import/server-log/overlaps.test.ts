@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withoutOverlaps } from '../../../../../src/cases/import/server-log/overlaps.js'
 
-/** Texts as `a: UPDATE t ...`; they come back in the order in which they are replayed. */
+/** Takes statements such as `a: UPDATE t ...` and returns them in replay order. */
 function replayed(...texts: readonly string[]): readonly string[] {
   const sent = texts.map((text) => {
     const [connection = '', sql = ''] = text.split(': ')
@@ -10,7 +10,7 @@ function replayed(...texts: readonly string[]): readonly string[] {
   return withoutOverlaps(sent).map(({ connection, sql }) => `${connection}: ${sql}`)
 }
 
-test('a transaction that writes what another has changed since it began to read comes at its end', () => {
+test('moves a transaction to where it ends if another changed its table after its snapshot', () => {
   expect(
     replayed(
       'a: BEGIN',
@@ -56,6 +56,6 @@ test.each([
     ],
   ],
   ['it never ends', ['a: BEGIN', 'a: SELECT 1', 'b: DELETE FROM t', 'a: DELETE FROM t']],
-])('everything stays in its place where nothing conflicts: %s', (_, texts) => {
+])('keeps the order if nothing conflicts: %s', (_, texts) => {
   expect(replayed(...texts)).toEqual(texts)
 })

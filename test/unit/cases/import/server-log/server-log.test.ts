@@ -9,7 +9,7 @@ import { statementsOfLog } from './statements-of-log.js'
 
 const quote = (field: string) => `"${field.replaceAll('"', '""')}"`
 
-test('CSV: whatever fields hold comes back, with the line of each record', () => {
+test('CSV: arbitrary fields round-trip, with the line of each record', () => {
   const field = fc.string({ unit: fc.constantFrom('a', '"', ',', '\n', '\r\n', ' ') })
   const record = fc.array(field, { minLength: 2, maxLength: 4 })
   fc.assert(
@@ -24,7 +24,7 @@ test('CSV: whatever fields hold comes back, with the line of each record', () =>
   )
 })
 
-test('CSV: a text that ends inside of a quote is torn', () => {
+test('CSV: a text that ends inside a quote is marked as truncated', () => {
   expect(readCsv('a,"b"\nc,"d')).toMatchObject({
     records: [{ line: 1, fields: ['a', 'b'] }],
     isTorn: true,
@@ -63,13 +63,13 @@ function read(entries: readonly Entry[], columns?: number) {
   return { texts: records.map(({ connection, sql }) => `${connection} ${sql}`), records, skipped }
 }
 
-test.each([23, 24, 26])('%i columns are a csvlog', (columns) => {
+test.each([23, 24, 26])('reads a csvlog with %i columns', (columns) => {
   expect(read([{ ms: 0, session: 's', message: 'statement: SELECT 1' }], columns).texts).toEqual([
     's SELECT 1',
   ])
 })
 
-test('texts stand where they were sent, and not where they were done', () => {
+test('orders statements by start time, not by completion time', () => {
   const { texts } = read([
     { ms: 500, session: 's', message: 'duration: 20.000 ms  statement: SELECT 1' },
     { ms: 510, session: 't', message: 'duration: 300.5 ms  execute <unnamed>: SELECT 2' },
@@ -78,7 +78,7 @@ test('texts stand where they were sent, and not where they were done', () => {
   expect(texts).toEqual(['t SELECT 2', 't SELECT 3', 's SELECT 1'])
 })
 
-test('what is said of one text twice is one text', () => {
+test('merges several entries about one statement', () => {
   const error = { severity: 'ERROR', state: '22012', message: 'division by zero' }
   const { records } = read([
     { ms: 1, session: 's', message: 'statement: SELECT 1/0' },
@@ -104,7 +104,7 @@ test('what is said of one text twice is one text', () => {
   ])
 })
 
-test('what cannot be replayed is counted', () => {
+test('counts the entries that cannot be replayed', () => {
   const { texts, skipped } = read([
     { ms: 1, session: 's', message: 'execute <unnamed>: SELECT $1' },
     { ms: 2, session: 's', message: 'execute fetch from p/c: SELECT 1' },
@@ -120,7 +120,7 @@ test('what cannot be replayed is counted', () => {
   ])
 })
 
-test('a value that log_parameter_max_length has cut off is not replayed', () => {
+test('skips a statement with a value truncated by log_parameter_max_length', () => {
   const message = 'execute <unnamed>: SELECT $1'
   const cut = { ms: 1, session: 's', message, detail: "parameters: $1 = 'abcde...'" }
   expect(read([cut]).skipped).toEqual([['has parameters whose values are not in the log', 1]])
@@ -137,7 +137,7 @@ test('a statement and a parameter of 8 MB are read', () => {
   expect(records.map(({ sql }) => sql.length)).toEqual([8_000_009, 8_000_009])
 })
 
-test('what a lock has held up stands behind its release, as waiting', () => {
+test('moves a blocked statement after the lock release, and marks it as waiting', () => {
   const { records } = read(
     [
       ...['a BEGIN', 'a UPDATE s.t SET n = 1', 'b UPDATE t SET n = 2', 'c SELECT 3'],
@@ -158,7 +158,7 @@ test('what a lock has held up stands behind its release, as waiting', () => {
   ])
 })
 
-test('what was answered before the lock was released has not waited', () => {
+test('a statement that finished before the lock release is not marked as waiting', () => {
   const { records } = read([
     { ms: 1, session: 'a', message: 'statement: BEGIN' },
     { ms: 2, session: 'a', message: 'statement: UPDATE t SET n = 1 WHERE i = 1' },
@@ -171,7 +171,7 @@ test('what was answered before the lock was released has not waited', () => {
 test.each([
   ['known zones', 'CEST', 'CET'],
   ['unknown zones, by the order of the log', 'XDT', 'XST'],
-])('the clock is set back in the night: %s', (_, summer, winter) => {
+])('keeps the order when daylight saving time ends: %s', (_, summer, winter) => {
   const line = (time: string, zone: string, sql: string) =>
     csvLine({ ms: 0, session: sql, message: `statement: ${sql}` }).replace(
       /^[^,]+/,
@@ -183,7 +183,7 @@ test.each([
   expect(Number((records[1]?.timeUs ?? 0n) - (records[0]?.timeUs ?? 0n))).toBeGreaterThanOrEqual(0)
 })
 
-test('a csvlog that a spreadsheet has saved', () => {
+test('reads a csvlog that a spreadsheet has saved', () => {
   const plain = csvLine({ ms: 1, session: 's', message: 'statement: SELECT 1, 2' })
   const saved = plain
     .replace('"statement: SELECT 1, 2"', 'statement: SELECT 1+2')
@@ -198,7 +198,7 @@ test('a csvlog that a spreadsheet has saved', () => {
   expect(() => texts(saved.replace('1+2', 'x'.repeat(32_749)))).toThrow('has cut off a text')
 })
 
-test('the end of a log that goes on is cut off', () => {
+test('skips the incomplete last entry of a log that is still being written', () => {
   const whole = csvLine({ ms: 1, session: 's', message: 'statement: SELECT 1' })
   const skips = new SkipCount()
   const records = statementsOfLog(readCsvLog(`${whole}\n2026,"sta`, 'a.csv'), skips)
@@ -209,7 +209,7 @@ test('the end of a log that goes on is cut off', () => {
   expect(readJsonLog(`${line}\n{"timest`, 'a.json')).toMatchObject({ isTorn: true })
 })
 
-test('parameters become literals; what looks like one stays', () => {
+test('inlines parameters, except inside strings, quoted names and comments', () => {
   const parameters = readParameters("parameters: $1 = 'it''s, $2 = ''x''', $2 = NULL, $10 = ''")
   const sql = `SELECT $1, $2, $10, '$1', "$2", $$ $1 $$ -- $1`
   expect(inlined(sql, parameters)).toBe(

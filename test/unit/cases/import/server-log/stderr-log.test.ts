@@ -23,14 +23,14 @@ test.each([
   ['Amazon RDS', `${TIME} UTC:10.0.0.1(5000):ann@shop:[41]:`, '41'],
   ['Azure', `${TIME} UTC-65f0a1b2.29-`, '65f0a1b2.29'],
   ['none', '', ''],
-])('the usual prefix of %s', (_, prefix, session) => {
+])('detects the line prefix of %s', (_, prefix, session) => {
   const log = `${prefix}LOG:  statement: SELECT 1,\n\t  2\n${prefix}LOG:  duration: 1.2 ms\n`
   const { texts, hasOneSession } = read(log)
   expect(texts).toEqual([`${session}|SELECT 1,\n  2`])
   expect(hasOneSession).toBe(session === '')
 })
 
-test('an entry is put together although sessions write at the same time', () => {
+test('assembles entries whose lines are interleaved between sessions', () => {
   const [a, b] = ['2026-03-04 05:06:07.001 UTC [1] ', '2026-03-04 05:06:07.002 UTC [2] ']
   const { records, skipped } = read(
     [
@@ -51,7 +51,7 @@ test('an entry is put together although sessions write at the same time', () => 
   expect(skipped).toEqual(['1 is a line that PostgreSQL did not write'])
 })
 
-test('any other prefix is given by the user', () => {
+test('an unusual prefix must be given explicitly', () => {
   const line = 'app#41#2026-03-04 05:06:07.001 UTC>LOG:  statement: SELECT 1\n'
   expect(() => read(line)).toThrow('begin with no usual prefix')
   expect(read(line, '%a#%p#%m>').texts).toEqual(['41|SELECT 1'])
@@ -59,7 +59,7 @@ test('any other prefix is given by the user', () => {
   expect(() => read(line, '%z ')).toThrow('%z is no escape')
 })
 
-test('any text gives statements or a message', () => {
+test('any text is read or rejected with a message', () => {
   const piece = fc.constantFrom(
     'LOG:  ',
     'statement: ',
@@ -96,7 +96,7 @@ test.each([
     ['[5] LOG:  statement: SELECT 1', '[5] LOG:  statement: SELECT 2'],
     '[5] LOG:  Verbindung empfangen: Host=::1 Port=4\n2026-01-02 03:04:05 UTC [5] LOG:  statement: SELECT 3',
   ],
-])('a process number that comes again is another session where %s', (_, prefix, first, again) => {
+])('a reused process id is a new session if %s', (_, prefix, first, again) => {
   const lines = [...first, again].map((line) => `2026-01-02 03:04:05 UTC ${line}`)
   const { records } = read(lines.join('\n'), prefix)
   const [one, same, other] = records.map(({ connection }) => connection)

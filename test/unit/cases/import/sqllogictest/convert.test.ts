@@ -8,7 +8,7 @@ const convert = (text: string, repository?: string) =>
 const texts = (text: string, repository?: string) =>
   statementsOf(convert(text, repository).case.plan).map(({ sql }) => sql)
 
-/** `a SELECT 1`, `open b`: the steps in short. */
+/** Abbreviates the steps: `a SELECT 1`, `open b`. */
 function inShort({ steps }: Plan): readonly string[] {
   return steps.map((step) =>
     step.kind === 'statement'
@@ -19,7 +19,7 @@ function inShort({ steps }: Plan): readonly string[] {
 
 const ok = (sql: string, connection = '') => `statement ok ${connection}\n${sql}\n\n`
 
-test('loops are written out, with conditions, continue and variables of both spellings', () => {
+test('unrolls loops, with conditions, continue and both variable syntaxes', () => {
   const text = `foreach a,b 1,x 2,y
 
 loop i 0 2
@@ -44,7 +44,7 @@ endloop
   ])
 })
 
-test('the turns of a concurrent loop are sessions that take turns, and close', () => {
+test('runs the iterations of a concurrent loop as interleaved sessions, and closes them', () => {
   const text = `concurrentloop id 0 2\n\n${ok('BEGIN')}onlyif id=1\n${ok('INSERT INTO t VALUES ({id})')}endloop\n\n${ok('FROM t')}`
   expect(inShort(convert(text).case.plan)).toEqual([
     ...['id_0 BEGIN', 'id_1 BEGIN', 'id_1 INSERT INTO t VALUES (1)'],
@@ -52,7 +52,7 @@ test('the turns of a concurrent loop are sessions that take turns, and close', (
   ])
 })
 
-test('more turns than run at once come in waves, over the same sessions', () => {
+test('runs excess iterations in batches on the same sessions', () => {
   const { plan } = convert(`concurrentloop i 0 20\n\n${ok('SELECT {i}')}endloop\n`).case
   expect(plan.sessions).toHaveLength(16)
   expect(inShort(plan).slice(16, 36)).toEqual([
@@ -61,14 +61,14 @@ test('more turns than run at once come in waves, over the same sessions', () => 
   ])
 })
 
-test('connections are sessions; a restart closes them all where the database is in a file', () => {
+test('connections are sessions, and a restart of a file database closes them all', () => {
   const text = `load __TEST_DIR__/x.db\n\n${ok('SELECT 1')}${ok('SELECT 2', 'con1')}restart\n\n${ok('SELECT 3', 'con1')}`
   expect(inShort(convert(text).case.plan)).toEqual([
     ...['a SELECT 1', 'con1 SELECT 2', 'close a', 'close con1', 'open con1', 'con1 SELECT 3'],
   ])
 })
 
-test('what cannot be had ends the file, and all that it leaves out is counted', () => {
+test('an unsupported record ends the file, and the skipped statements are counted', () => {
   const { skipped, case: left } = convert(
     `${ok('SELECT 1')}restart\n\n${ok('SELECT 2')}${ok('SELECT 3')}`,
   )
@@ -82,13 +82,13 @@ test.each([
   ['require windows', 'is for Windows'],
   ['require vector_size 4096', 'needs vectors of 4096 values'],
   ['require-env NOT_SET', 'needs the environment variable NOT_SET'],
-])('%s leaves out the whole file', (line, reason) => {
+])('%s skips the whole file', (line, reason) => {
   const { skipped, case: left } = convert(`${ok('SELECT 1')}${line}\n\n${ok('SELECT 2')}`)
   expect(left.plan.steps).toEqual([])
   expect(skipped).toMatchObject([{ reason, count: 2 }])
 })
 
-test('extensions and files are needs, for the targets to meet', () => {
+test('records the extensions and files that the targets must provide', () => {
   const text = `require skip_reload\n\nrequire JSON\n\n${ok("COPY t TO '__TEST_DIR__/t.json'")}`
   const { needs, case: plain } = convert(text)
   expect(needs).toEqual({ extensions: ['json'], files: true })
@@ -97,7 +97,7 @@ test('extensions and files are needs, for the targets to meet', () => {
   expect(convert(ok("SELECT '/'"), '/suite').needs).toEqual({ extensions: [], files: false })
 })
 
-test('files beside the tests are read from their folder, and never written', () => {
+test('test data files are read from their folder, and never written', () => {
   const reads = ok("FROM 'data/a.csv'") + ok(`FROM "./data/b.csv", 'x/y', '{DATA_DIR}/c'`)
   expect(texts(reads, '/suite')).toEqual([
     ...["FROM '/suite/data/a.csv'", `FROM "/suite/data/b.csv", 'x/y', '/suite/data/c'`],
@@ -111,7 +111,7 @@ test('files beside the tests are read from their folder, and never written', () 
   expect(texts(ok("ATTACH 'data/a.db' (READ_ONLY)"), '/suite')).toHaveLength(1)
 })
 
-test('what asks about the whole endpoint need only succeed', () => {
+test('queries of server-wide state only have to succeed', () => {
   const { plan } = convert(
     ['SHOW DATABASES', 'FROM duckdb_tables()', 'SHOW TABLES'].map((sql) => ok(sql)).join(''),
   ).case
@@ -122,7 +122,7 @@ test('what asks about the whole endpoint need only succeed', () => {
   ])
 })
 
-test('settings are put back by a session of their own', () => {
+test('resets settings in a separate session', () => {
   const sqls = ['SET GLOBAL default_order = DESC', 'PRAGMA threads=2', 'SET VARIABLE x = 1']
   const calls = ["CALL enable_logging('QueryLog')", 'CALL enable_peg_parser()']
   const { case: made, skipped } = convert([...sqls, ...calls].map((sql) => ok(sql)).join(''))
@@ -141,13 +141,13 @@ test('an error has the class that the file names', () => {
   ])
 })
 
-test('integers are divided as in the suite from which a file is', () => {
+test('uses integer division only for files of the SQLite suite', () => {
   const text = `onlyif mysql\n${ok('SELECT 1')}${ok('SELECT 7 / 2')}`
   expect(texts(text).slice(0, 2)).toEqual(['SET integer_division = true', 'SELECT 7 / 2'])
   expect(texts(ok('SELECT 7 / 2'))).toEqual(['SELECT 7 / 2'])
 })
 
-test('loops that give too many statements are left out, and not written out first', () => {
+test('skips oversized loops without unrolling them first', () => {
   const text = `${ok('SELECT 1')}loop i 0 1000000000\n\nloop j 0 1000000000\n\n${ok('SELECT 2')}endloop\n\nendloop\n`
   const { skipped, found } = convert(text)
   expect(found).toBe(2)
@@ -156,7 +156,7 @@ test('loops that give too many statements are left out, and not written out firs
   ])
 })
 
-test('whatever a file is, it is a case or a mistake of its author', () => {
+test('any file is converted or rejected with a line number', () => {
   const line = fc.constantFrom(
     ...['statement ok', 'statement error', 'query II rowsort', 'SELECT {i}', '----', '1\t2', ''],
     ...['loop i 0 3', 'concurrentloop i 0 2', 'endloop', 'continue', 'restart', 'halt', '# x'],

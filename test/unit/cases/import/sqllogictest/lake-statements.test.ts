@@ -35,6 +35,6 @@ test.each([
   "CALL ducklake_add_data_files('bay', 't', 'mine.parquet')",
   "CALL ducklake_add_data_files('bay', 't', ['${dir:test}/../mine.parquet'])",
   "CALL ducklake_add_data_files('bay', 't', getvariable('files'))",
-])('the file ends at %s', (sql) => {
+])('skips the rest of the file at %s', (sql) => {
   expect(adaptAfterAttach(sql).kind).toBe('leave')
 })

@@ -4,7 +4,7 @@ import { parsed } from './parsed.js'
 
 const steps = (text: string) => parsed(text, 'a.test').steps
 
-test('statements and queries, without the results that the file expects', () => {
+test('reads statements and queries, and ignores their expected results', () => {
   const text = `# name: a.test
 
 statement ok con1
@@ -40,7 +40,7 @@ SELECT 1
   ])
 })
 
-test('loops nest, and foreach knows its lists and exceptions', () => {
+test('supports nested loops, and lists and exclusions in foreach', () => {
   const text = `foreach type <signed> !hugeint text
 
 loop i 0 3
@@ -59,7 +59,7 @@ endloop
   )
 })
 
-test('what is for other engines, behind "mode skip" or "halt" is counted and not read', () => {
+test('skips and counts records for other engines, and those after "mode skip" or "halt"', () => {
   const text = `skipif duckdb
 statement ok
 SELECT 1
@@ -99,7 +99,7 @@ SELECT 5
   ])
 })
 
-test('a file of sqlite means us by PostgreSQL too', () => {
+test('in the SQLite dialect, postgresql also means DuckDB', () => {
   const text = 'onlyif postgresql\nstatement ok\nSELECT 1\n\nskipif mysql\nstatement ok\nSELECT 2\n'
   expect(steps(text).slice(1)).toMatchObject([{ sql: 'SELECT 1' }, { sql: 'SELECT 2' }])
 })
@@ -116,7 +116,7 @@ test.each([
   ['require\n', 'a.test:1: "require" says too little'],
   ['skipif\nstatement ok\nSELECT 1\n', 'a.test:1: nothing says for which engine'],
   ['skipif i=\nstatement ok\nSELECT 1\n', 'a.test:1: "i=" is no comparison'],
-])('%j is refused with its line', (text, message) => {
+])('%j is rejected with its line', (text, message) => {
   expect(() => steps(text)).toThrow(UsageError)
   expect(() => steps(text)).toThrow(message)
 })

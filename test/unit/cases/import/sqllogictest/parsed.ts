@@ -1,6 +1,6 @@
 import { convertSqlLogicTest } from '../../../../../src/cases/import/sqllogictest/convert.js'
 
-/** The statements of a file with their lines and sessions, and what it leaves out. */
+/** Returns a file's statements with their lines and sessions, and the skipped ones. */
 export function parsed(text: string, fileName: string) {
   const { case: found, lines, skipped } = convertSqlLogicTest(text, fileName)
   const steps = found.plan.steps.flatMap((step, at) =>

@@ -13,7 +13,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-test('a file has schemas, databases and files of its own, and leaves none behind', async () => {
+test('a file can create and use its own schemas, databases and files', async () => {
   const sqls = [
     'CREATE SCHEMA IF NOT EXISTS s1',
     'CREATE TABLE s1.t (s1 INTEGER); CREATE TABLE u AS SELECT main.abs(-1) AS i',

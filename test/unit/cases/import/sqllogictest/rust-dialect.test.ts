@@ -11,7 +11,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const parsedSlt = (text: string) => parsed(text, join(folder, 'a.slt'))
 
-test('records of sqllogictest-rs', () => {
+test('reads the records of sqllogictest-rs', () => {
   const text = `control sortmode rowsort
 
 subtest counting
@@ -61,7 +61,7 @@ select 3
   ])
 })
 
-test('included files stand on the line that names them, and only files of the folder are read', () => {
+test('reports included records at the include line, and rejects missing or recursive includes', () => {
   writeFileSync(join(folder, 'one.part'), '\n\nstatement ok\nSELECT 1\n')
   writeFileSync(join(folder, 'two.part'), 'statement ok\nSELECT 2\n')
   writeFileSync(join(folder, 'self.part'), 'include self.part\n')
@@ -73,7 +73,7 @@ test('included files stand on the line that names them, and only files of the fo
   expect(() => parsedSlt('include self.part')).toThrow('"include self.part" includes itself')
 })
 
-test('variables come from the file, and from the environment where the file asks for them', () => {
+test('variables come from the file, or from the environment if the file requires them', () => {
   const text = `require-env PLACE here there
 
 set variable tbl t1
@@ -97,7 +97,7 @@ SELECT '{PLACE}', '{HOME}' FROM {tbl}
   ])
 })
 
-test('a space behind the dashes does not make the result a part of the statement', () => {
+test('accepts a trailing space after the result separator', () => {
   const { steps } = parsed('query I\nSELECT 1\n---- \n1\n', 'a.test')
   expect(steps).toMatchObject([{ sql: 'SELECT 1' }])
 })

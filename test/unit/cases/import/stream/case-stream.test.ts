@@ -25,20 +25,26 @@ async function readInPieces(path: string, options = SMALL_PIECES) {
   }
 }
 
-test.each(LOG_FORMATS)('a %s file gives the same steps in pieces as at once', async (format) => {
-  const path = join(folder, `app.${format}`)
-  writeServerLog(path, { statements: 600, sessions: 5, format })
-  const { case: whole } = await loadCase(path)
-  const { pieces, steps, lines, sessions } = await readInPieces(path)
-  expect(pieces).toBeGreaterThan(10)
-  expect(steps).toEqual(whole.plan.steps)
-  expect(sessions).toEqual(whole.plan.sessions)
-  expect(lines.slice(0, 3)).toEqual([1, 2, 3])
-  writeFileSync(`${path}.gz`, gzipSync(readFileSync(path)))
-  expect((await readInPieces(`${path}.gz`)).steps).toEqual(whole.plan.steps)
-})
+test.each(LOG_FORMATS)(
+  'a %s file gives the same steps streamed as loaded whole',
+  async (format) => {
+    const path = join(folder, `app.${format}`)
+    writeServerLog(path, { statements: 600, sessions: 5, format })
+    const { case: whole } = await loadCase(path)
+    const { pieces, steps, lines, sessions } = await readInPieces(path)
+    expect(pieces).toBeGreaterThan(10)
+    expect(steps).toEqual(whole.plan.steps)
+    expect(sessions).toEqual(whole.plan.sessions)
+    expect(lines.slice(0, 3)).toEqual([1, 2, 3])
+    writeFileSync(`${path}.gz`, gzipSync(readFileSync(path)))
+    expect((await readInPieces(`${path}.gz`)).steps).toEqual(whole.plan.steps)
+  },
+)
 
-/** Lines of a log on stderr: the second session waits for the first, and texts and errors have several lines. */
+/**
+ * Lines of a stderr log in which the second session waits for the first, with multi-line statements
+ * and errors.
+ */
 const WAITING = [
   ['a', 'LOG:  statement: CREATE TABLE t (k int,\n\tv text)'],
   ['a', 'LOG:  statement: BEGIN'],
@@ -51,7 +57,7 @@ const WAITING = [
   ['b', 'LOG:  statement: SELECT * FROM t'],
 ] as const
 
-test('what one line tells of another is known in pieces, too', async () => {
+test('detects lock waits and errors across chunk boundaries', async () => {
   const lines = Array.from({ length: 20 }, (_, round) =>
     WAITING.map(([session, text], at) => {
       const ms = String(round * 20 + at).padStart(3, '0')
@@ -68,7 +74,7 @@ test('what one line tells of another is known in pieces, too', async () => {
   expect(steps).toEqual(whole.plan.steps)
 })
 
-test('a broken line is refused with its number before any part is given', async () => {
+test('rejects a broken line with its number before yielding any chunk', async () => {
   const path = join(folder, 'broken.jsonl')
   writeServerLog(path, { statements: 300, sessions: 3, format: 'jsonl' })
   const lines = readFileSync(path, 'utf8').split('\n')

@@ -28,7 +28,10 @@ function written(name: string, text: string | Uint8Array): string {
   return path
 }
 
-/** Texts in which a semicolon or a line feed does not end a statement, or in which one line decides about later ones. */
+/**
+ * SQL in which a semicolon or line feed does not end the statement, or in which one line affects
+ * later ones.
+ */
 const ROUND = `
 CREATE TABLE t (k INTEGER, v VARCHAR); -- it's a comment; with a semicolon
 INSERT INTO t VALUES (1, 'one;
@@ -65,25 +68,28 @@ DROP TABLE t;
 `
 
 describe('a large script', () => {
-  test.each([60, 333, 2_000])('gives the same steps in pieces of %i as at once', async (length) => {
-    const path = written(`script-${length}.sql`, `\\set least 1\n${ROUND.repeat(12)}SELECT 'end'`)
-    const { case: whole, lines: wholeLines, skipped } = await loadCase(path)
-    const { pieces, steps, lines, sessions, skipped: left } = await inPieces(path, length)
-    expect(pieces).toBeGreaterThan(3)
-    expect(steps).toEqual(whole.plan.steps)
-    expect(lines).toEqual(wholeLines)
-    expect(sessions).toEqual(whole.plan.sessions)
-    expect(left).toEqual(skipped)
-  })
+  test.each([60, 333, 2_000])(
+    'gives the same steps in chunks of %i as when loaded whole',
+    async (length) => {
+      const path = written(`script-${length}.sql`, `\\set least 1\n${ROUND.repeat(12)}SELECT 'end'`)
+      const { case: whole, lines: wholeLines, skipped } = await loadCase(path)
+      const { pieces, steps, lines, sessions, skipped: left } = await inPieces(path, length)
+      expect(pieces).toBeGreaterThan(3)
+      expect(steps).toEqual(whole.plan.steps)
+      expect(lines).toEqual(wholeLines)
+      expect(sessions).toEqual(whole.plan.sessions)
+      expect(left).toEqual(skipped)
+    },
+  )
 
-  test('is refused with the line where a quote does not end', async () => {
+  test('is rejected with the line of an unclosed quote', async () => {
     const path = written('open-quote.sql', `${'SELECT 1;\n'.repeat(100)}SELECT 'open;\nSELECT 2;\n`)
     await expect(openCaseStream(path, { pieceLength: 50 })).rejects.toThrow(
       /open-quote\.sql:101: .*never ends/,
     )
   })
 
-  test('is read in the encoding that it names, where it is not UTF-8', async () => {
+  test('is read in its declared encoding if it is not UTF-8', async () => {
     const text = `SET client_encoding = 'WIN1252';\n${"SELECT 'Größe';\n".repeat(50)}`
     const path = written('western.sql', Buffer.from(text, 'latin1'))
     const { steps } = await inPieces(path, 100)
@@ -91,7 +97,7 @@ describe('a large script', () => {
     expect(JSON.stringify(steps.at(-1))).toContain('Größe')
   })
 
-  test('is read as a whole if it is a case of goldeneye', async () => {
+  test('is not streamed if it is a case file', async () => {
     expect(
       await isLargeFile(written('own.sql', '-- goldeneye case 1\nSELECT 1;\n'), { fromBytes: 0 }),
     ).toBe(false)
@@ -126,7 +132,7 @@ ALTER TABLE ONLY public.notes
 `
 
 describe('a large dump', () => {
-  test('has the rows of a COPY in parts, each with the statement', async () => {
+  test('splits a long COPY into several statements', async () => {
     const path = written('dump.sql', DUMP)
     const { steps, lines, skipped } = await inPieces(path, 1_000)
     const texts = steps.map((step) => (step.kind === 'statement' ? step.statement : undefined))
@@ -146,7 +152,7 @@ describe('a large dump', () => {
     expect(skipped).toEqual(whole.skipped)
   })
 
-  test('is refused if it was cut off in the data', async () => {
+  test('is rejected if it is truncated inside COPY data', async () => {
     const path = written('cut-off.sql', DUMP.slice(0, DUMP.indexOf('200\tnote')))
     await expect(openCaseStream(path, { pieceLength: 500 })).rejects.toThrow(/COPY has no end/)
   })

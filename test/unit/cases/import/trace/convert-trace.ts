@@ -2,7 +2,7 @@ import { convertRecords, type TracePlan } from '../../../../../src/cases/import/
 import { TraceReader } from '../../../../../src/cases/import/trace/trace-records.js'
 import type { ErrorClass } from '../../../../../src/model/error-class.js'
 
-/** The plan of a whole trace, and the class of the error of each step that failed in the recording. */
+/** Converts a whole trace to a plan, with the error class of each step that failed in the recording. */
 export function convertTrace(
   text: string,
   fileName: string,

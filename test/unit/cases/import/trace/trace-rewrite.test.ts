@@ -7,12 +7,12 @@ test.each([
   'ALTER ROLE me SET search_path = x',
   'DROP /* all */ USER me',
   "ALTER SYSTEM SET log_statement = 'all'",
-])('a recording may not make or drop what belongs to the whole server: %s', (sql) => {
+])('skips statements that change server-wide objects: %s', (sql) => {
   expect(unsuited(sql)).toBe('changes what is beyond the place of the case')
 })
 
 test.each(['CREATE TABLE database (role INT)', 'DROP VIEW database', 'ALTER TABLE role ADD c INT'])(
-  'what belongs to the case is sent: %s',
+  'sends statements on the objects of the case: %s',
   (sql) => {
     expect(unsuited(sql)).toBeUndefined()
   },
