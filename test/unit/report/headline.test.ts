@@ -15,7 +15,7 @@ function headline(mismatch: Partial<Headlined['mismatch']>, step: object, more: 
   })
 }
 
-test('a text that clients misread is shown beside its value', () => {
+test('a text that clients misread is shown with its value', () => {
   const summary = '(true) became (not BOOLEAN (psycopg reads False): true)'
   const sighting = {
     skeleton: 'SELECT VARCHAR::BOOLEAN',
@@ -31,21 +31,21 @@ test('a text that clients misread is shown beside its value', () => {
   )
 })
 
-test('a lost connection names the statement and the way in which it was sent', () => {
+test('a lost connection names the statement and its protocol mode', () => {
   const step = { text: 'SELECT 1', delivery: 'extended results=binary' }
   expect(headline({ mismatch: 'crash' }, step)).toBe(
     'the connection is closed at SELECT 1 in the extended protocol with binary results',
   )
 })
 
-test('a finding of a driver names what the driver has sent', () => {
+test('a finding in a driver session names the SQL that the driver sent', () => {
   const step = { driver: 'pgx 5', text: "SELECT 1\n-- in PostgreSQL's words:\nDISCARD ALL" }
   expect(headline({ mismatch: 'outcome', subject: 'error parser' }, step)).toBe(
     'in a session like that of the client pgx 5: an error comes at DISCARD ALL: parser',
   )
 })
 
-test('a query that only reads a table is named with the statement before it', () => {
+test('a plain table read also names the statement before it', () => {
   const sides = { session: 'a', reference: '', subject: '' }
   const steps = ['SET x = 1', 'SELECT 0 FROM t'].map((text) => ({ ...sides, text }))
   const mismatch = { mismatch: 'order', stepIndex: 1 }
@@ -54,14 +54,14 @@ test('a query that only reads a table is named with the statement before it', ()
   )
 })
 
-test('the tag of a COMMIT that rolls back is not reported as one of ROLLBACK', () => {
+test('the wrong tag of a COMMIT that rolls back is not attributed to ROLLBACK', () => {
   const sighting = { skeleton: 'COMMIT', types: [], shows: 'ROLLBACK became COMMIT' }
   expect(headline({ mismatch: 'tag' }, { text: 'COMMIT' }, { sighting })).toBe(
     'the command tag is COMMIT where a transaction has failed, and clients take it for committed',
   )
 })
 
-test('another class of error is reported with its statement and its message', () => {
+test('a wrong error class is reported with its statement and message', () => {
   const mismatch = { mismatch: 'error-class', summary: 'constraint became conversion' }
   expect(headline({ ...mismatch, subject: 'error conversion: no' }, { text: 'SELECT 1' })).toBe(
     'an error of class constraint is due at SELECT 1, and another comes: conversion: no',
@@ -93,14 +93,14 @@ test('bytes that only look like a message are not reported as that message', () 
   )
 })
 
-test('a message has the name that the code of a server gives it', () => {
+test('a protocol message is called by its name', () => {
   const summary = "the endpoint broke the protocol: a message of type 'n' has no place here"
   expect(headline({ mismatch: 'protocol', summary, subject: '(bytes 6e)' }, { text: 'END' })).toBe(
     'the answer to END breaks the protocol: the message NoData has no place here',
   )
 })
 
-test('a smallest case that needs two sessions says so, and one that was not reduced does not', () => {
+test('two sessions are mentioned only if the case is minimal', () => {
   const sides = { reference: '', subject: '' }
   const steps = [
     { ...sides, session: 'a', text: 'USE m' },
@@ -112,7 +112,7 @@ test('a smallest case that needs two sessions says so, and one that was not redu
   expect(said(false)).toBe('the connection is closed at SELECT 0 FROM t after USE m')
 })
 
-test('a text that no client is known to misread is only called unusual', () => {
+test('a text that no client is known to misread is reported as a format error', () => {
   const summary = '(0.00) became (not DECIMAL(4,2): 0E-2)'
   const sighting = { types: ['DECIMAL(4,2)'], shows: 'DECIMAL: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
@@ -129,7 +129,7 @@ test('binary bytes that do not fit the described type are not blamed on the text
   )
 })
 
-test('a MAP that cannot be read is not named by the type of its values', () => {
+test('an unreadable MAP is not named after its value type', () => {
   const summary = '({"a" => 1}) became (not MAP(VARCHAR, INTEGER): OrderedMap{a: 1})'
   const how = 'a value became no value'
   const sighting = { types: ['MAP(VARCHAR, INTEGER)'], shows: `INTEGER in MAP: ${how}` }
@@ -139,7 +139,7 @@ test('a MAP that cannot be read is not named by the type of its values', () => {
   )
 })
 
-test('a text that is no label of its ENUM is a wrong value, not one in another format', () => {
+test('an unknown ENUM label is a wrong value, not a format error', () => {
   const summary = "(ok) became (not ENUM('ok'): OK)"
   const sighting = { types: ["ENUM('ok')"], shows: 'ENUM: a value became no value' }
   expect(headline({ mismatch: 'value', summary }, {}, { sighting })).toBe(
@@ -147,7 +147,7 @@ test('a text that is no label of its ENUM is a wrong value, not one in another f
   )
 })
 
-test('a wrong value stands before its statement, which may be cut', () => {
+test('a wrong value comes before its statement, which may be clipped', () => {
   const sighting = { skeleton: 'SELECT a', types: [], shows: 'INTEGER: another number' }
   const mismatch = { mismatch: 'value', summary: '(1) became (2)' }
   expect(headline(mismatch, { text: 'SELECT abs(1)' }, { sighting })).toBe(
@@ -159,7 +159,7 @@ test('an empty statement is named without a driver, too', () => {
   expect(headline({ mismatch: 'hang' }, {})).toBe('no answer comes at an empty statement')
 })
 
-test('a query in a session that was just opened is named with all that came before', () => {
+test('a query in a newly opened session lists the steps before it', () => {
   const steps = [
     ...['CREATE TABLE t (c INTEGER)', 'BEGIN', 'INSERT INTO t VALUES (0)'],
     ...['-- close session a', '-- open session a', 'SELECT 0 FROM t'],
@@ -169,7 +169,7 @@ test('a query in a session that was just opened is named with all that came befo
   )
 })
 
-test('a wrong format names the statement and its delivery', () => {
+test('a wrong format names the statement and its protocol mode', () => {
   const mismatch = { mismatch: 'protocol', summary: 'results come as text', subject: 'text' }
   expect(headline(mismatch, { text: 'SELECT 1.50', delivery: 'extended results=binary' })).toBe(
     'results come as text at SELECT 1.50 in the extended protocol with binary results',
@@ -203,7 +203,7 @@ test.each([
     'n1 and n2 differ in the rows of t: 2 rows and 0 rows',
   ],
 ] as const)(
-  'an end state is reported without digests: %s, %s, %s, %s',
+  'a final state is reported without digests: %s, %s, %s, %s',
   (kind, of, left, right, end) => {
     const name = `${of}:\${schema}.t`
     const mismatch = {
@@ -217,21 +217,21 @@ test.each([
   },
 )
 
-test('a wrong name of a column is reported with both names and its statement', () => {
+test('a wrong column name is reported with both names and its statement', () => {
   const names = { summary: 'column 2 has another name', reference: 'a', subject: 'a_1' }
   expect(headline({ mismatch: 'column-names', ...names }, { text: 'SELECT 0 a, 1 a' })).toBe(
     'a column has the wrong name at SELECT 0 a, 1 a: a became a_1',
   )
 })
 
-test('the sentence of an oracle that judges a promise is not replaced by that of its kind', () => {
+test('an oracle that checks a guarantee keeps its own summary', () => {
   const mismatch = { mismatch: 'outcome', summary: 'nobody has won snapshot 5', subject: 'error x' }
   const step = { text: 'COMMIT' }
   expect(headline(mismatch, step, { oracle: 'commit-protocol' })).toBe('nobody has won snapshot 5')
   expect(headline(mismatch, step, { oracle: 'differential' })).toBe('an error comes at COMMIT: x')
 })
 
-test('of two long definitions, the place is shown where they differ', () => {
+test('two long definitions are clipped around their difference', () => {
   const view = (join: string) =>
     `node\nview:\${schema}.v: CREATE VIEW v AS SELECT ${'0, '.repeat(80)}0 FROM t ${join} JOIN u ON (0);`
   const summary = 'view:${schema}.v differs between reference and node'
@@ -241,7 +241,7 @@ test('of two long definitions, the place is shown where they differ', () => {
   )
 })
 
-test('a wrong write is named with the way in which it was sent', () => {
+test('a wrong write is named with its protocol mode', () => {
   const write = { stepIndex: 0, table: 't', summary: '1 row became 2' }
   const step = { text: 'DELETE FROM t', delivery: 'extended' }
   expect(headline({ mismatch: 'row-count', stepIndex: 1 }, step, { write })).toBe(
@@ -249,7 +249,7 @@ test('a wrong write is named with the way in which it was sent', () => {
   )
 })
 
-test('of a batch, the write to the wrong table is named', () => {
+test('in a batch, the write to the affected table is named', () => {
   const write = { stepIndex: 0, table: 's.file', summary: '1 row became 2' }
   const step = {
     text: 'CREATE TABLE s.file (i INT); INSERT INTO s.file_stats VALUES (4); DELETE FROM s.file',
@@ -259,14 +259,14 @@ test('of a batch, the write to the wrong table is named', () => {
   )
 })
 
-test('another number of columns is reported with its statement', () => {
+test('a wrong column count is reported with its statement', () => {
   const mismatch = { mismatch: 'type', summary: 'the number of columns differs' }
   expect(headline(mismatch, { text: 'SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)' })).toBe(
     'the number of columns differs at SELECT * EXCLUDE (c) FROM (SELECT 0 c, 1)',
   )
 })
 
-test('long names of a column are shown where they differ', () => {
+test('long column names are clipped around their difference', () => {
   const [reference, subject] = [70, 63].map((length) => `${'a'.repeat(length - 1)}z`)
   const mismatch = { mismatch: 'column-names', summary: 'column 1', reference, subject }
   expect(headline(mismatch, { text: 'SELECT 0' })).toBe(
@@ -290,7 +290,7 @@ test('many long types leave room for the wrong value', () => {
   )
 })
 
-test('a ReadyForQuery too many is named by the paged query before it', () => {
+test('an extra ReadyForQuery names the paged query before it', () => {
   const summary = "a message of type 'Z' has no place here"
   const steps = [{ text: 'FROM t', delivery: 'extended fetch=2' }, { text: 'SELECT 1' }]
   expect(
@@ -336,13 +336,13 @@ test.each([
     '; Describe is not answered',
   ],
 ] as const)(
-  'the headline of %j names what its smallest case needs',
+  'the headline of %j names what its minimal case needs',
   (mismatch, step, more, said) => {
     expect(headline(mismatch, step, more)).toContain(said)
   },
 )
 
-test('a refused option of COPY FROM STDIN is not said to work in DuckDB', () => {
+test('a rejected COPY FROM STDIN option is attributed to PostgreSQL, not DuckDB', () => {
   const mismatch = { mismatch: 'outcome', subject: 'error parser: no' } as const
   expect(headline(mismatch, { text: 'COPY t FROM STDIN CSV FORCE NULL c' })).toBe(
     "an error comes at COPY t FROM STDIN CSV FORCE NULL c, whose options are PostgreSQL's: no",
@@ -368,20 +368,20 @@ test.each([
   ['(?"[{\\"a\\":1}]") became (?"{1}")', '([{"a":1}]) became ({1})'],
   ['(?"NULL") became (NULL)', '(the text NULL) became (NULL)'],
   ['(a | b) became (a)', '(a | b) became (a)'],
-])('of %s, a smallest case shows %s', (summary, shown) => {
+])('for %s, a minimal case shows %s', (summary, shown) => {
   expect(headline({ mismatch: 'value', summary }, { text: 'FROM t' }, SMALLEST)).toBe(
     `a wrong value: ${shown} at FROM t`,
   )
 })
 
-test('a wrong status says that its statement has failed', () => {
+test('a wrong status mentions that its statement failed', () => {
   const step = { text: 'COMMIT', subject: 'error constraint' }
   expect(headline({ mismatch: 'status', summary: 'the transaction is open' }, step)).toBe(
     'the wrong transaction status is reported after an error at COMMIT: it is open',
   )
 })
 
-test('a query that is only wrong the second time says so, and what came between', () => {
+test('a query that is wrong only when repeated names the statement in between', () => {
   const steps = ['SELECT max(c) FROM t', 'DELETE FROM t', 'SELECT max(c) FROM t'].map((text) => ({
     ...{ session: 'a', reference: '', subject: '', text },
   }))
@@ -390,7 +390,7 @@ test('a query that is only wrong the second time says so, and what came between'
   )
 })
 
-test('a text that is cut off still says that it has several statements', () => {
+test('a clipped batch still shows its number of statements', () => {
   const text = `SELECT ${'1, '.repeat(30)}1; SELECT 2`
   expect(headline({ mismatch: 'hang' }, { text }, SMALLEST)).toContain(
     'at 2 statements in one text: ',
@@ -409,7 +409,7 @@ test.each([
   ['value', FAULTS.rawBytes, 'values of type UUID are sent as raw bytes'],
   ['value', FAULTS.unquotedElements, 'an element of an array is sent without the quotes'],
   ['protocol', FAULTS.continuesAfterError, 'the endpoint goes on answering after an error'],
-])('a %s mismatch with the fault "%s" says so', (mismatch, fault, words) => {
+])('a %s mismatch describes the bug pattern "%s"', (mismatch, fault, words) => {
   const sighting = { skeleton: '', types: ['UUID'], shows: 'UUID: another text', fault }
   expect(headline({ mismatch, subject: 'bytes 31' }, {}, { sighting })).toContain(words)
 })
@@ -418,7 +418,7 @@ test.each([
   ['SELECT VARCHAR::BIT', '; also with values of type DATE, DECIMAL'],
   ['SELECT ?', '; with parameters of type BIT, DATE, DECIMAL'],
   ['SELECT INTEGER UNION ALL SELECT INTEGER', ''],
-])('other types follow the statement, and only if it selects one value: %s', (skeleton, reach) => {
+])('other types are listed only for a single-value query: %s', (skeleton, reach) => {
   const shows = ['BIT', 'DATE', 'DECIMAL(4,1)', 'DECIMAL(9,4)'].map((type) => `${type}: fewer rows`)
   const more = { sighting: { skeleton, types: ['BIT'] }, shows }
   const mismatch = { mismatch: 'row-count', summary: 'the reference has 1 row, the subject 0' }
@@ -433,13 +433,13 @@ test.each([
   ['pipeline sync=each', ' in a pipeline with a Sync after each statement'],
   ['simple cancel=50', ' with a cancel request'],
   ['extended messages=PBE', ' in the extended protocol with the messages Parse, Bind, Execute'],
-])('the delivery %s is said in words', (delivery, words) => {
+])('the protocol mode %s is spelled out', (delivery, words) => {
   expect(headline({ mismatch: 'hang' }, { text: 'SELECT 1', delivery })).toBe(
     `no answer comes at SELECT 1${words}`,
   )
 })
 
-test('an error is quoted in the words of the server, also before a closed connection', () => {
+test("the server's error message is quoted, even before a closed connection", () => {
   const error = 'error other without SQLSTATE: index: out of range'
   expect(headline({ mismatch: 'outcome', subject: error }, { text: ';' })).toBe(
     'an error comes at an empty statement: index: out of range',
@@ -458,7 +458,7 @@ test('a statement that fails and still leaves rows is called failed', () => {
   )
 })
 
-test('a smallest statement at the end of a headline is shown whole', () => {
+test('a minimal statement at the end of a headline is not clipped', () => {
   const text =
     'SELECT sum(1) OVER (ORDER BY i RANGE BETWEEN 0 PRECEDING AND 1 FOLLOWING) FROM (VALUES (1)) x(i)'
   const mismatch = { mismatch: 'value', summary: '(2) became (1)' } as const
@@ -466,7 +466,7 @@ test('a smallest statement at the end of a headline is shown whole', () => {
   expect(headline(mismatch, { text })).not.toContain(text)
 })
 
-test('a hang in place of an error names its delivery, and says that the answer has begun', () => {
+test('a hang instead of an error names its protocol mode, and that the response began', () => {
   const subject = lateAnswer({ timeoutMs: 5 }, true).detail
   const hang = { mismatch: 'hang', reference: 'error catalog', subject }
   expect(headline(hang, { delivery: 'extended fetch=2' })).toBe(
@@ -474,40 +474,40 @@ test('a hang in place of an error names its delivery, and says that the answer h
   )
 })
 
-test('an error that needs a setting names it as the driver has sent it', () => {
+test('an error that needs a setting names it as the driver sent it', () => {
   const texts = ["SET VARIABLE a = 1\n-- in PostgreSQL's words:\nSET ROLE NONE", 'ROLLBACK']
   const steps = texts.map((text) => ({ reference: '', subject: '', driver: 'pgx 5', text }))
   const error = { mismatch: 'error-class', summary: 'transaction became internal', stepIndex: 1 }
   expect(headline(error, {}, { steps, ...SMALLEST })).toContain('at ROLLBACK after SET ROLE NONE,')
 })
 
-test('a DECIMAL with the right OID says what it has lost', () => {
+test('a DECIMAL with the right OID reports its lost precision', () => {
   const lost = { mismatch: 'type', summary: 'column a has another type: it has lost its precision' }
   expect(headline(lost, {}, { sighting: { shows: 'DECIMAL(9,4) became oid 1700' } })).toBe(
     'columns of type DECIMAL(9,4) are described without their precision',
   )
 })
 
-test('a hang in place of an error names a statement that is no query', () => {
+test('a hang instead of an error names the statement unless it is a query', () => {
   const hang = { mismatch: 'hang', reference: 'error catalog', subject: '' } as const
   expect(headline(hang, { text: 'COPY t FROM STDIN' })).toBe(
     'no answer comes in place of an error at COPY t FROM STDIN',
   )
 })
 
-test('a fault that comes and goes is not stated as a rule', () => {
+test('a flaky finding is marked as intermittent', () => {
   expect(headline({ mismatch: 'hang' }, { text: 'SELECT 1' }, { status: 'flaky' })).toBe(
     'at times: no answer comes at SELECT 1',
   )
 })
 
-test('a tab in a string is not shown as a space, and a line end between words is', () => {
+test('a tab in a string is escaped, and a line break between words becomes a space', () => {
   expect(headline({ mismatch: 'hang' }, { text: "SELECT\n  'a\tb  c'" })).toBe(
     "no answer comes at SELECT 'a\\tb  c'",
   )
 })
 
-test('what concurrent writers get wrong is not cut off behind the name of a commit', () => {
+test('a long commit name does not crowd out the mismatch of concurrent writers', () => {
   const summary =
     'at snapshot 2 (create-table-as {"op":"w2.2"} by w2) it parts from its serial replay: the reference has 4 rows, the subject 5'
   expect(headline({ mismatch: 'row-count', summary }, { text: 'SELECT a FROM t' })).toBe(
@@ -515,7 +515,7 @@ test('what concurrent writers get wrong is not cut off behind the name of a comm
   )
 })
 
-test('a statement of a pipeline that is left out is not called a stray message', () => {
+test('a skipped pipeline statement is not reported as a stray message', () => {
   const summary = "the endpoint broke the protocol: a message of type '1' has no place here"
   const step = { text: 'SELECT 1; SELECT 2; SELECT 3', delivery: 'pipeline' }
   const said = (subject: string) => headline({ mismatch: 'protocol', summary, subject }, step)
@@ -532,13 +532,13 @@ test('an error that needs an earlier cancel request names it', () => {
   )
 })
 
-test('a statement behind a comment does not look like a part of it', () => {
+test('a statement after a line comment does not look like part of it', () => {
   expect(headline({ mismatch: 'crash' }, { text: '-- web\nBEGIN' })).toBe(
     'the connection is closed at -- web\\n BEGIN',
   )
 })
 
-test('rows that the end of a transaction keeps only after an error say so', () => {
+test('rows that survive a ROLLBACK only after an error mention that error', () => {
   const said = (reference: string) => {
     const sides = { session: 'a', reference: 'done', subject: '' }
     const steps = [
@@ -554,14 +554,14 @@ test('rows that the end of a transaction keeps only after an error say so', () =
   ])
 })
 
-test('a cancel request without effect is named so, with the delivery that it needs', () => {
+test('an ignored cancel request is reported with its protocol mode', () => {
   const mismatch = { mismatch: 'outcome', reference: 'error interrupt: x', subject: '9 rows' }
   expect(headline(mismatch, { text: 'SELECT 1', delivery: 'extended cancel=50' })).toBe(
     'a cancel request does not stop a statement in the extended protocol',
   )
 })
 
-test('a crash that could not be run again claims no other types', () => {
+test('an unconfirmed crash lists no other types', () => {
   const sighting = { skeleton: 'SELECT VARCHAR::BIT', types: ['BIT'], shows: 'lost' }
   const reach = (status: string) =>
     headline({ mismatch: 'crash' }, {}, { sighting, status, shows: ['DATE: lost'] })
@@ -575,7 +575,7 @@ const ofValue = (type: string, more: object) => ({
   ...more,
 })
 
-test('infinity that becomes a year which cannot be read is a wrong value, in all its types', () => {
+test('infinity sent as an unparsable year is a wrong value, listed with all affected types', () => {
   const summary = '(infinity) became (not TIMESTAMP_MS: 292278994-08-17 07:12:55.807)'
   const shown = 'TIMESTAMP_MS: infinity became no value'
   const sighting = ofValue('TIMESTAMP_MS', { shows: shown, fault: FAULTS.finiteInfinity })
@@ -585,7 +585,7 @@ test('infinity that becomes a year which cannot be read is a wrong value, in all
   )
 })
 
-test('infinity in another spelling is a fault of the format', () => {
+test('a misspelled infinity is a format error', () => {
   const summary = '(inf) became (not DOUBLE: +Inf)'
   const sighting = ofValue('DOUBLE', { shows: 'DOUBLE: infinity became no value', fault: '+Inf' })
   const shows = ['FLOAT: infinity became no value']
@@ -594,7 +594,7 @@ test('infinity in another spelling is a fault of the format', () => {
   )
 })
 
-test('a value that is sent as the type by which it is described is not blamed for its format', () => {
+test('a value that matches its reported type is not a format error', () => {
   const summary = '(0) became (not BIT: \\x07fe)'
   const sighting = ofValue('BIT', { shows: 'BIT: a value became no value' })
   const shows = ['BIT became oid 17']
@@ -612,7 +612,7 @@ test('raw bytes that were first seen in a list name the plain type, too', () => 
   )
 })
 
-test('a list or struct of a type that cannot be sent does not count as another type', () => {
+test('a list or struct of an affected type is not listed as a further type', () => {
   const sighting = ofValue('UHUGEINT', { shows: 'fewer rows' })
   const types = ['UHUGEINT[]', 'BIT[]', 'STRUCT("a" BIT)', 'BIT', 'DATE[]']
   const shows = types.map((type) => `${type}: fewer rows`)
@@ -621,7 +621,7 @@ test('a list or struct of a type that cannot be sent does not count as another t
   )
 })
 
-test('an error names the other kinds of statement at which it came', () => {
+test('an error lists the other statement kinds that had it', () => {
   const sighting = {
     skeleton: 'COMMIT',
     types: [],
@@ -644,7 +644,7 @@ test('a setting without effect is named, and no placeholder is shown', () => {
   )
 })
 
-test('a fault that is stated for all statements lists none of them', () => {
+test('a headline that applies to all statements lists none of them', () => {
   const sighting = { skeleton: 'SELECT i1', types: [], shows: 'unknown where error any was right' }
   const mismatch = { mismatch: 'crash', reference: 'error catalog' }
   expect(headline(mismatch, { text: 'SELECT nothing' }, { sighting, seenAt: ['INSERT'] })).toBe(
@@ -652,7 +652,7 @@ test('a fault that is stated for all statements lists none of them', () => {
   )
 })
 
-test('a prepared statement that any simple query spoils says so', () => {
+test('a prepared statement that breaks after any simple query mentions that', () => {
   const sides = { session: 'a', reference: '', subject: '' }
   const prepared = { ...sides, text: 'SELECT 1', delivery: 'prepared' }
   const more = {
@@ -667,14 +667,14 @@ test('a prepared statement that any simple query spoils says so', () => {
 test.each([
   ['COPY csv FROM STDIN', 'text'],
   ['COPY t FROM STDIN (FORMAT CSV)', 'csv'],
-])('%s that is ended at once names its format', (text, format) => {
+])('%s that the server ends immediately names its format', (text, format) => {
   const summary = "the endpoint broke the protocol: a message of type 'Z' has no place here"
   expect(headline({ mismatch: 'protocol', summary, subject: 'bytes 5a' }, { text })).toContain(
     `COPY FROM STDIN loads nothing in the ${format} format`,
   )
 })
 
-test('the type of a server that sends no modifiers has its name', () => {
+test('a type from a server that sends no modifiers is still named', () => {
   const sighting = { skeleton: '', types: [], shows: 'UUID became oid 1043 modifier 0' }
   expect(headline({ mismatch: 'type' }, {}, { sighting })).toBe(
     'columns of type UUID are described as varchar',
@@ -686,7 +686,7 @@ test.each([
   ['c INTEGER', 'INSERT INTO t VALUES ($1)', ['BOOLEAN'], ', for the type BOOLEAN'],
   ['c INTEGER', 'COPY t FROM STDIN', [], ''],
   ['c INTEGER UNIQUE', 'COPY t FROM STDIN', [], ''],
-])('an error of a write names the type that it needs: %s, %s', (column, text, types, said) => {
+])('a failed write names the type that it depends on: %s, %s', (column, text, types, said) => {
   const sides = { session: 'a', reference: '', subject: '' }
   const steps = [`CREATE TABLE t (${column})`, text].map((one) => ({ ...sides, text: one }))
   const sighting = { skeleton: text.replace('$1', '?'), types, shows: '' }
@@ -696,7 +696,7 @@ test.each([
   )
 })
 
-test('the types that cannot be sent begin with one of each family', () => {
+test('the list of affected types starts with one of each family', () => {
   const sighting = ofValue('DATE', { shows: 'fewer rows' })
   const types = ['TIME_NS', 'TIMESTAMP', 'TIMESTAMP_S', 'STRUCT("" BLOB)', 'INTEGER[]']
   const shows = types.map((type) => `${type}: fewer rows`)
@@ -705,7 +705,7 @@ test('the types that cannot be sent begin with one of each family', () => {
   )
 })
 
-test('a fault of arrays is not claimed for lists, which look the same in the log', () => {
+test('a bug in fixed-size arrays is not claimed for lists, which look the same in the log', () => {
   const summary = '(["", ""]) became (not VARCHAR[2]: [, ])'
   const sighting = ofValue('VARCHAR[2]', { shows: 'VARCHAR in LIST: a value became no value' })
   const shows = ['VARCHAR in LIST in LIST: a value became no value']
@@ -714,7 +714,7 @@ test('a fault of arrays is not claimed for lists, which look the same in the log
   )
 })
 
-test('NULLs at the other end are named, and other rows in another order are not', () => {
+test('misplaced NULLs are named, unless other rows are out of order too', () => {
   const order = (reference: string, subject: string) =>
     headline(
       { mismatch: 'order', reference: `i\n${reference}`, subject: `i\n${subject}` },
@@ -727,14 +727,14 @@ test('NULLs at the other end are named, and other rows in another order are not'
   expect(order('1\n2\nNULL', 'NULL\n2\n1')).toBe('the rows come in the wrong order at FROM t')
 })
 
-test('NULLs that come first under DESC are said to be as in PostgreSQL', () => {
+test("NULLs that sort first under DESC are described as PostgreSQL's behavior", () => {
   const mismatch = { mismatch: 'order', reference: 'i\n1\nNULL', subject: 'i\nNULL\n1' }
   expect(headline(mismatch, { text: 'FROM t ORDER BY 1 DESC' })).toBe(
     'NULLs are sorted first, as in PostgreSQL and unlike DuckDB, at FROM t ORDER BY 1 DESC',
   )
 })
 
-test('a server that ends right after an error of its own is not blamed on the next statement', () => {
+test('a server crash right after an unexpected error is not blamed on the next statement', () => {
   const steps = [
     { session: 'a', text: 'COPY t TO STDOUT', reference: '1 row', subject: 'error io 58000: pipe' },
     { session: 'a', text: 'SELECT 1', reference: '1 row', subject: 'unknown' },
@@ -765,28 +765,28 @@ test('a type that PostgreSQL lacks is not blamed for its format', () => {
   ])
 })
 
-test('a diagnosis claims no more than its question has shown, and no placeholder is printed', () => {
+test('a diagnosis claims only what its experiment showed, and no placeholder is printed', () => {
   const mismatch = { mismatch: 'outcome', subject: 'error catalog: no ${schema}' }
   expect(headline(mismatch, { text: 'ROLLBACK' }, { diagnosis: DIAGNOSES.sharedConnection })).toBe(
     'sessions have no connection of their own: an error comes at ROLLBACK: no goldeneye_…',
   )
 })
 
-test('the text that the server has made of a statement stands behind a long error', () => {
+test("the server's rewrite of a statement follows even a long error", () => {
   const mismatch = { mismatch: 'outcome', subject: `error parser: ${'no '.repeat(100)}` }
   expect(headline(mismatch, { text: 'DETACH a' }, { rewritten: 'DETACH AS ${db:a}' })).toMatch(
     /^an error comes at DETACH a: no .*…; the server rewrites the statement to DETACH AS a$/,
   )
 })
 
-test('a driver is not said to send its messages for the smallest statement', () => {
+test('a driver is not claimed to send the messages of the minimal case', () => {
   const step = { driver: 'pgx 5', text: 'SELECT 1', delivery: 'extended messages=PHBE' }
   expect(headline({ mismatch: 'hang' }, step)).toBe(
     'in a session like that of the client pgx 5: no answer comes at SELECT 1 in the extended protocol with the messages Parse, Flush, Bind, Execute',
   )
 })
 
-test('a difference that DuckDB shows by itself is not blamed on the server', () => {
+test('a difference that standalone DuckDB also has is not blamed on the server', () => {
   const votes = [
     { voter: 'the reference with its optimizers off', says: 'differs', detail: '' },
     { voter: 'the subject with every result in binary', says: 'differs', detail: '' },
@@ -798,14 +798,14 @@ test('a difference that DuckDB shows by itself is not blamed on the server', () 
   ])
 })
 
-test('a fault of the server is not blamed on the driver that has met it', () => {
+test('a server bug is not blamed on the driver that hit it', () => {
   const step = { driver: 'pgx 5', text: 'FROM t' }
   expect(headline({ mismatch: 'order' }, step, { diagnosis: DIAGNOSES.inherited })).toMatch(
     /^a new session/,
   )
 })
 
-test("DuckDB's own text of an ARRAY is named as that", () => {
+test("DuckDB's own ARRAY text is identified as such", () => {
   const summary = '(["{", ""]) became (not VARCHAR[2]: [{, ])'
   const sighting = ofValue('VARCHAR[2]', {
     shows: 'VARCHAR in LIST: a value became no value',
@@ -831,7 +831,7 @@ test('an error that does not come after a Flush is named so', () => {
   )
 })
 
-/** Steps as `session: text`, with the answer of both sides after an arrow. */
+/** Builds steps from lines such as `session: SQL -> result`. Both sides get the same result. */
 function history(...lines: readonly string[]) {
   const steps = lines.map((line) => {
     const [, session = '', text = '', answer = 'done'] =

@@ -45,7 +45,7 @@ function runFolder(events: readonly RunEvent[] = syntheticRun()): string {
 }
 
 describe('rendering a run', () => {
-  test('writes every report from the events alone, and the same ones again', () => {
+  test('writes every report from the events alone, reproducibly', () => {
     const folder = runFolder()
     renderRun(folder)
     const files = readdirSync(folder, { recursive: true }).map(String).sort()
@@ -112,7 +112,7 @@ describe('rendering a run', () => {
     expect(readFileSync(join(folder, 'findings/GE-7f3a9c21/case.sql'), 'utf8')).toBe(text)
   })
 
-  test('remembers the last run beside it', () => {
+  test('records the last run in the parent folder', () => {
     const folder = runFolder()
     rememberRun(folder, renderRun(folder))
     rememberRun(folder, renderRun(folder))
@@ -131,11 +131,11 @@ describe('rendering a run', () => {
     expect(readdirSync(out).sort()).toEqual(['.last-run.json', 'a-run', 'latest'])
   })
 
-  test('of a folder without a log is a usage error', () => {
+  test('throws a usage error for a folder without a log', () => {
     expect(() => renderRun(join(out, 'nowhere'))).toThrow(UsageError)
   })
 
-  test('report.json has a schema, and its findings have what was seen', () => {
+  test('report.json has a schema, the verdict, findings and targets', () => {
     const folder = runFolder()
     renderRun(folder)
     const report = JSON.parse(readFileSync(join(folder, 'report.json'), 'utf8'))
@@ -149,7 +149,7 @@ describe('rendering a run', () => {
   })
 })
 
-test('a secret is in no file, whatever it was written into', () => {
+test('a secret appears in no report file, wherever it was logged', () => {
   const secret = 'k9\'Zq"%w7'
   const log = EventLog.open({
     out,
