@@ -18,16 +18,16 @@ test.each([
   ['UTF-16 LE without a mark', littleEndian(SQL)],
   ['UTF-16 BE without a mark', bigEndian(SQL)],
   ['gzip', gzipSync(SQL)],
-])('the same text from %s', (_, bytes) => {
+])('decodes %s', (_, bytes) => {
   expect(decodeText(bytes, 'a.sql')).toBe(SQL)
 })
 
-test('a line end of Windows among others belongs to a value', () => {
+test('keeps an isolated CR LF, which is part of a value', () => {
   const text = "SELECT 'a\r\nb';\n"
   expect(decodeText(Buffer.from(text), 'a.sql')).toBe(text)
 })
 
-test('another encoding is used where the file or the user names it, and never guessed', () => {
+test('uses another encoding only if the file or the user names it', () => {
   const dump = "SET client_encoding = 'WIN1252';\nSELECT 'caf\u00e9';\n"
   expect(decodeText(Buffer.from(dump, 'latin1'), 'a.sql')).toBe(dump)
   const plain = Buffer.from("SELECT 1;\nSELECT 'caf\u00e9';\n", 'latin1')
@@ -38,7 +38,7 @@ test('another encoding is used where the file or the user names it, and never gu
   expect(() => decodeText(Buffer.from('PK\u0003\u0004'), 'a.csv')).toThrow('ZIP archive')
 })
 
-test('any bytes give a text or a message', () => {
+test('arbitrary bytes either decode or throw UsageError', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       try {

@@ -14,7 +14,7 @@ describe('clip', () => {
     expect(clip(text, max)).toBe(expected)
   })
 
-  test('never exceeds its length, and is the beginning of the text', () =>
+  test('returns a prefix of the text that never exceeds the limit', () =>
     fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 80 }),
@@ -31,12 +31,12 @@ describe('clip', () => {
     ))
 })
 
-test('clipLine puts a text on one line first', () => {
+test('clipLine collapses whitespace before it truncates', () => {
   expect(clipLine('  SELECT 1,\n\t2\n', 20)).toBe('SELECT 1, 2')
   expect(clipLine('SELECT 1,\n    23 FROM t', 13)).toBe('SELECT 1, 23…')
 })
 
-test('partOf keeps no half of a character', () => {
+test('slicing never leaves half of a surrogate pair', () => {
   expect(partOf('a😀b😀c', 2, 5)).toBe('b')
   expect(partOf('a😀b😀c', 1, 6)).toBe('😀b😀')
 })

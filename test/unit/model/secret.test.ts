@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { isOrdinary, withoutSecret } from '../../../src/model/secret.js'
 
 test.each(['x', 'postgres', 'Passwort', 'lake_reader', '2024', 'a+b'])(
-  '%s may be a word',
+  '%s could be an ordinary word',
   (word) => {
     expect(isOrdinary(word)).toBe(true)
   },
 )
 
 test.each(['s3cret', 'hunter2', 'correct-horse-battery', 'Xk9!', 'a b c', '1234567890123456'])(
-  '%s is a secret wherever it stands',
+  '%s is never treated as an ordinary word',
   (secret) => {
     expect(isOrdinary(secret)).toBe(false)
   },
@@ -21,6 +21,6 @@ test.each([
   ['role "postgres" is not permitted to log in', 'postgres', ['postgres'], undefined],
   ['table orders does not exist', 'orders', ['SELECT * FROM orders'], undefined],
   ['cannot log in with s3cret', 's3cret', ["SELECT 's3cret'"], 'cannot log in with ***'],
-])('%s, where the password is %s', (message, secret, said, expected = message) => {
+])('masks "%s" correctly if the password is %s', (message, secret, said, expected = message) => {
   expect(withoutSecret(message, secret, said)).toBe(expected)
 })

@@ -39,15 +39,15 @@ function evidenceOf(outcome: Outcome): Evidence {
   return { plan, reference: history, subject: history }
 }
 
-test('a row that is taken from the subject is reported by the oracles as shipped', () => {
+test('the built-in oracles report a row that is removed from the subject', () => {
   expect(canaryCaught(evidenceOf(ROWS), [differential, state], duckdb)).toBe(true)
 })
 
-test.each([differential, state])('$name catches it alone', (oracle) => {
+test.each([differential, state])('$name catches the canary on its own', (oracle) => {
   expect(canaryCaught(evidenceOf(ROWS), [oracle], duckdb)).toBe(true)
 })
 
-test('wire catches it alone where a statement was sent in two ways', () => {
+test('wire catches the canary on its own if a statement was sent in two protocol modes', () => {
   const { plan, subject } = evidenceOf(ROWS)
   const steps = [{ same: undefined }, { same: 'q1' }, { same: 'q1' }].map(({ same }) => {
     const sent = statement('FROM t', { same })
@@ -62,24 +62,24 @@ test('wire catches it alone where a statement was sent in two ways', () => {
   expect(canaryCaught(evidence, [differential], duckdb)).toBe(true)
 })
 
-test('without a statement that was sent in two ways, wire is not expected to see it', () => {
+test('wire is not expected to catch the canary if no statement was sent in two modes', () => {
   expect(canaryCaught(evidenceOf(ROWS), [wire, catalogInvariants], duckdb)).toBeUndefined()
 })
 
-test('an oracle that sees nothing does not catch it', () => {
+test('an oracle that always agrees misses the canary', () => {
   const blind: Oracle = { name: 'blind', summary: '', judge: () => agree() }
   expect(canaryCaught(evidenceOf(ROWS), [blind], duckdb)).toBe(false)
 })
 
-test('where there is no row to take, there is no canary', () => {
+test('there is no canary if no result has a row to remove', () => {
   expect(canaryCaught(evidenceOf(NOTHING), [differential], duckdb)).toBeUndefined()
 })
 
-test('an oracle that asks beside the plan is not expected to see it where nothing was asked', () => {
+test('an oracle with checks is not expected to catch the canary if no check was sent', () => {
   expect(canaryCaught(evidenceOf(ROWS), [catalogInvariants], duckdb)).toBeUndefined()
 })
 
-test('it reports one thing more that is wrong in what it has asked', () => {
+test('an oracle with checks reports the extra violation row', () => {
   const evidence = evidenceOf(ROWS)
   const check: Check = {
     oracle: catalogInvariants.name,

@@ -24,14 +24,14 @@ const numbers: Workload = {
       .map((n) => parseCase(`CREATE TABLE t AS SELECT ${n} AS i;\nSELECT i FROM t;`, 'n').plan),
 }
 
-/** Attaches a database, so nothing may run beside it. */
+/** Attaches a database, so it must run alone. */
 const databases: Workload = {
   ...numbers,
   name: 'databases',
   plan: () => fc.constant(parseCase("ATTACH ':memory:' AS ${db:x};\nSELECT 1;", 'x').plan),
 }
 
-/** Counts how many cases a target runs at the same time, and what each of them may see. */
+/** Records, for each session that is opened, whether other cases are running on the target. */
 function counting(target: Target, seen: string[], hold: Told['hold']): Target {
   const open = new Set<string>()
   return {
@@ -59,7 +59,7 @@ interface Told {
   /** Whether the subject is wrong only while several cases run. */
   readonly isRightAlone?: boolean
   readonly seen?: string[]
-  /** Awaited when a case has begun on the subject. */
+  /** Awaited when a case starts on the subject. */
   readonly hold?: () => Promise<void>
   readonly onEvent?: (event: EventBody) => void
   readonly tell?: (phase: string) => void
@@ -109,7 +109,7 @@ async function told(
   return { cases, findings: new Set(findings), seen }
 }
 
-test('cases that run at once are the same, with the same verdicts and findings', async () => {
+test('concurrent workers produce the same cases, verdicts and findings as one worker', async () => {
   const [one, three] = [await told([numbers], 1), await told([numbers], 3)]
   expect(three.cases).toEqual(one.cases)
   expect(three.findings).toEqual(one.findings)
@@ -118,13 +118,13 @@ test('cases that run at once are the same, with the same verdicts and findings',
   expect(three.seen).toContain('beside others')
 })
 
-test('nothing runs beside a case that changes what all share', async () => {
+test('a case that changes shared state runs alone', async () => {
   const { cases, seen } = await told([databases], 3)
   expect(cases).toHaveLength(24)
   expect(new Set(seen)).toEqual(new Set(['alone']))
 })
 
-test('what a case showed only beside others is a finding that comes and goes', async () => {
+test('a mismatch that only appears during concurrent cases is a flaky finding', async () => {
   const statuses: unknown[] = []
   const { findings, cases } = await told([numbers], 3, {
     isRightAlone: true,
@@ -135,7 +135,7 @@ test('what a case showed only beside others is a finding that comes and goes', a
   expect(cases).toHaveLength(24)
 })
 
-test('the progress names all cases that are running', async () => {
+test('the progress line lists all running cases', async () => {
   const phases: string[] = []
   await told([numbers], 3, { tell: (phase) => phases.push(phase) })
   expect(phases).toContain('numbers #0, numbers #1, numbers #2: running')
@@ -145,7 +145,7 @@ test('a case is reported while later ones run', async () => {
   const seen: string[] = []
   const begunBefore: number[] = []
   const constant = { ...numbers, plan: () => fc.constant(parseCase('SELECT 1;', 'n').plan) }
-  // Each case goes on when the next has begun, so the lanes take turns however the machine schedules them.
+  // Each case continues once the next has started, so the workers alternate regardless of scheduling.
   let release = () => {}
   const hold = () =>
     new Promise<void>((resolve) => {
@@ -159,6 +159,6 @@ test('a case is reported while later ones run', async () => {
     onEvent: ({ type }) => type === 'case-finished' && begunBefore.push(seen.length),
   })
   expect(begunBefore).toHaveLength(24)
-  // Lanes that waited for each other after each few cases would report these together.
+  // Workers that synchronized after each batch would report several cases at the same point.
   expect(new Set(begunBefore).size).toBeGreaterThan(24 / 2)
 })

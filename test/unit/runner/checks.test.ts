@@ -38,7 +38,7 @@ function sidesWith(change: (sql: string) => string = (sql) => sql): Sides {
   return { reference: both.reference, subject: changing(both.honest, change), profile: duckdb }
 }
 
-/** A real target that does something else than it is told, as a mutant has. */
+/** Wraps a real target so that it rewrites each statement before executing it, like a mutant. */
 function changing(target: Target, change: (sql: string) => string): Target {
   return {
     facts: { ...target.facts, name: 'subject' },
@@ -59,7 +59,7 @@ function changing(target: Target, change: (sql: string) => string): Target {
 
 const CREATION = [say(`CREATE SCHEMA ${M}`), say(creationText().replaceAll('{M}', M))]
 
-/** A commit that changes nothing but has a snapshot. */
+/** A commit that creates a snapshot without changes. */
 function commit(id: number): readonly Step[] {
   return [
     say('BEGIN'),
@@ -76,7 +76,7 @@ const PLAN = planOf(...CREATION, ...commit(1), ...commit(2), say('SELECT 1'))
 const loseChanges = (sql: string) =>
   sql.replace(/INSERT INTO [^;]*ducklake_snapshot_changes VALUES \(2[^;]*;/, '')
 
-test('a catalog that is sound on both sides agrees, and the plan stays as it is', async () => {
+test('a valid catalog agrees on both sides, and the checks do not change the plan', async () => {
   const trial = await tryPlan(PLAN, sidesWith(), [catalogInvariants], everywhere)
   expect(trial.verdicts.map(({ verdict }) => verdict)).toEqual([{ kind: 'agree', ignored: [] }])
   const { plan, reference, subject } = trial.evidence
@@ -87,7 +87,7 @@ test('a catalog that is sound on both sides agrees, and the plan stays as it is'
   expect(after).toEqual(places.flatMap((place) => [`${place} catalog`, `${place} versions`]))
 })
 
-test('a commit that loses its changes is found where it happens, and in a smaller plan as well', async () => {
+test('a commit that loses its changes is reported at that step, also in a smaller plan', async () => {
   const sides = sidesWith(loseChanges)
   const trial = await tryPlan(PLAN, sides, [catalogInvariants], everywhere)
   const found = mismatchOf(trial)
@@ -101,7 +101,7 @@ test('a commit that loses its changes is found where it happens, and in a smalle
   )
 })
 
-test('a session in a transaction is left alone, and what is a repetition is not asked of one node', async () => {
+test('skips checks in an open transaction, and repeated checks on a single node', async () => {
   const ask = (session: string, more: Partial<Check> = {}): Check => {
     const common = { oracle: 'curious', label: session, about: '', after: 1, session }
     return { ...common, statement: statement('SELECT 1'), ...more }
@@ -124,7 +124,7 @@ test('a session in a transaction is left alone, and what is a repetition is not 
   ])
 })
 
-test('what was found beside a plan ends as a statement of a small case', async () => {
+test('a failed check becomes the last statement of the reduced case', async () => {
   const sides = sidesWith(loseChanges)
   const oracles = [differential, catalogInvariants]
   const trial = await tryPlan(PLAN, sides, [catalogInvariants], everywhere)
@@ -152,12 +152,12 @@ test('what was found beside a plan ends as a statement of a small case', async (
   expect(conclusion.mismatch.summary).toMatch(/^S5 does not hold: .* by step \d in session a$/)
   const before = statementsOf(plan).slice(0, -1)
   const texts = before.flatMap((one) => splitStatements(one.sql))
-  // A schema, two tables, a row in each.
+  // One schema, two tables, and one row in each.
   expect(texts.length).toBeLessThanOrEqual(5)
   const read = parseCase(printCase(conclusion.case), 'a.case.sql')
   const again = await tryPlan(read.plan, sides, oracles, both.settings)
   const [compared, asked] = again.verdicts.map(({ verdict }) => verdict)
-  // The statement that was lost has no answer; of the question the other oracle says nothing.
+  // `differential` reports the lost statement's missing result. Only `catalog-invariants` reports the check.
   expect(compared).toMatchObject({ kind: 'mismatch', stepIndex: plan.steps.length - 2 })
   expect(asked).toMatchObject({ kind: 'mismatch', stepIndex: plan.steps.length - 1 })
 })

@@ -3,7 +3,7 @@ import { speedChanges } from '../../../src/runner/compare-speed.js'
 
 const runs = (...times: readonly number[]) => times.map((time) => [1, time])
 
-test('a statement that always takes much longer', () => {
+test('reports a statement that is consistently much slower on either side', () => {
   expect(speedChanges(runs(10, 11, 12), runs(40, 30, 35))).toEqual([
     { stepIndex: 1, referenceMs: 11, subjectMs: 35 },
   ])

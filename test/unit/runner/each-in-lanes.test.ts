@@ -13,10 +13,10 @@ async function begun(lastItem?: number): Promise<readonly number[]> {
   return done
 }
 
-test('free lanes ask for more until there is nothing', async () => {
+test('idle workers request more items until none are left', async () => {
   expect(await begun()).toEqual([1, 2, 3, 4, 5, 6, 7])
 })
 
-test('nothing begins once the signal is aborted', async () => {
+test('no item starts after the signal is aborted', async () => {
   expect(await begun(3)).toEqual([1, 2, 3])
 })

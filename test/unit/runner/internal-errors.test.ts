@@ -33,7 +33,7 @@ test('an internal error on both sides ends the case, and is reported once', asyn
   expect(next.verdicts[0]?.verdict.kind).toBe('agree')
 })
 
-test('without a reference it is a finding at the statement that fails', async () => {
+test('without a reference, an internal error is a finding at the failing statement', async () => {
   const { honest: subject, settings } = sides
   const alone = { reference: absentTarget, subject, profile: duckdb }
   const trial = await tryPlan(plan, alone, [internalErrors, tableModel], settings)

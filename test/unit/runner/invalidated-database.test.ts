@@ -42,7 +42,7 @@ const client = defineProgram({
 async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
   const { port } = await startServer()
   const subjects: PgTarget[] = []
-  // One after the other, because each probes the endpoint under the same name.
+  // Open them sequentially, because each probes the endpoint under the same name.
   while (subjects.length < lanes)
     subjects.push(
       await openPgTarget({
@@ -93,7 +93,7 @@ async function findingsOf(sent: Plan, lanes = 1, mode?: 'alone' | 'screened') {
 }
 
 test.each([1, 2])(
-  'the statement that invalidates the database of an endpoint is a finding, with %i cases at once',
+  "a statement that invalidates the endpoint's database is a finding, with %i workers",
   async (lanes) => {
     expect(await findingsOf(plan, lanes, 'alone')).toMatchObject([
       {
@@ -105,7 +105,7 @@ test.each([1, 2])(
   },
 )
 
-test('a database that a concurrent client invalidates is a finding, whose case has the clients', async () => {
+test('a database invalidated by a concurrent client is a finding whose case includes the clients', async () => {
   const clients = [{ session: 'a', program: client.name, args: {}, at: 0 }]
   expect(await findingsOf({ ...plan, steps: [], clients })).toMatchObject([
     {
@@ -124,6 +124,6 @@ test('a case that crashes the reference is upstream, and the server stays up', a
   ])
 })
 
-test('without the screen, the server is lost and the crash is still upstream', async () => {
+test('without the crash screen, the server is lost and the crash is still upstream', async () => {
   expect(await findingsOf(plan)).toMatchObject([{ blame: 'upstream' }])
 })

@@ -18,7 +18,7 @@ test.each([
   { answerMs: 1, silentMs: 8_000, cleans: false, kind: 'budget' },
   { answerMs: 4_000, silentMs: 15_000, cleans: false, kind: 'budget' },
 ])(
-  'an answer in $answerMs ms, none for $silentMs ms, cleanup $cleans: the end is $kind',
+  'a response in $answerMs ms, then silence for $silentMs ms, cleanup $cleans: the run ends as $kind',
   async ({ answerMs, silentMs, cleans, kind }) => {
     const [cut, over] = [new AbortController(), new AbortController()]
     let now = 0

@@ -30,7 +30,7 @@ afterAll(async () => {
 
 const NOTHING: ExecutionObserver = { before: () => undefined }
 
-/** How often clients were started. */
+/** The number of clients started so far. */
 let started = 0
 const programs = new Map(
   (ducklakeWriters.programs ?? []).map((one): [string, Program] => [
@@ -72,7 +72,7 @@ async function run(
   return { trial, clients: plan.clients?.length ?? 0 }
 }
 
-/** Ends the process of the reference before each step with one of these numbers, one after the other. */
+/** Kills the reference's process before each of these steps, in order. */
 function killing(...steps: readonly number[]): ExecutionObserver {
   const left = [...steps]
   return {
@@ -84,7 +84,7 @@ function killing(...steps: readonly number[]): ExecutionObserver {
   }
 }
 
-test('a reference that dies twice is asked again, and the clients have spoken once', async () => {
+test('retries a reference that dies twice, without rerunning the clients', async () => {
   const { trial, clients } = await run(7n, killing(30, 20))
   expect(trial.lost).toHaveLength(2)
   expect(trial.lost?.[0]).toMatch(/^step \d+ of \d+: /)
@@ -97,7 +97,7 @@ test('a reference that dies twice is asked again, and the clients have spoken on
   )
 })
 
-/** A history whose statement at this step was not answered; all were where there is none. */
+/** A history in which this step got no response. Without a step, all succeed. */
 function historyLostAt(step?: number): History {
   const records = [0, 1, 2].map((stepIndex): StepRecord => {
     const lost = { kind: 'unknown', reason: 'crash', detail: 'it died' } as const
@@ -110,7 +110,7 @@ function historyLostAt(step?: number): History {
   return { target, records, state: [] }
 }
 
-/** Gives one of these after the other; how often it was asked. */
+/** Feeds these results to retryReference in order, and returns the number of attempts and how it ended. */
 async function asked(answers: readonly (History | TargetLost)[]) {
   let times = 0
   const run = async () => {
@@ -127,12 +127,12 @@ const gone = new TargetLost('x', 'gone')
 test.each([
   ['answered', [historyLostAt()], { times: 1, end: [] }],
   [
-    'lost at two places',
+    'lost at two different steps',
     [historyLostAt(1), historyLostAt(2), historyLostAt()],
     { times: 3, end: ['step 2 of 3: it died', 'step 3 of 3: it died'] },
   ],
   [
-    'a statement that is the reason',
+    'lost twice at the same statement',
     [historyLostAt(1), historyLostAt(1)],
     { times: 2, end: ['step 2 of 3: it died'] },
   ],

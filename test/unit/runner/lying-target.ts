@@ -2,10 +2,10 @@ import type { Outcome } from '../../../src/model/outcome.js'
 import type { Statement } from '../../../src/model/statement.js'
 import type { Session, Target } from '../../../src/model/target.js'
 
-/** Changes what a target answers to one text; `undefined` leaves it as it is. */
+/** Changes a target's outcome for one statement. `undefined` leaves it unchanged. */
 export type Lie = (sql: string, outcome: Outcome, sent?: Statement) => Outcome | undefined
 
-/** A real target with a fault of its own, as a mutant has. */
+/** Wraps a real target with an injected bug, like a mutant. */
 export function lyingTarget(target: Target, lie: Lie): Target {
   const open = async (...where: Parameters<Target['open']>): Promise<Session> => {
     const session = await target.open(...where)
@@ -31,7 +31,10 @@ export function lyingTarget(target: Target, lie: Lie): Target {
   }
 }
 
-/** A real target that executes another text than it was sent: one that ignores statements, or takes them for others. */
+/**
+ * Wraps a real target so that it executes a different text than it was sent, to simulate ignored or
+ * misread statements.
+ */
 export function mistakenTarget(target: Target, understood: (sql: string) => string): Target {
   const open = async (...where: Parameters<Target['open']>): Promise<Session> => {
     const session = await target.open(...where)
@@ -45,7 +48,7 @@ export function mistakenTarget(target: Target, understood: (sql: string) => stri
   return { ...lyingTarget(target, () => undefined), open }
 }
 
-/** Cells of a column of this type come out otherwise. */
+/** Corrupts the cells of every column with this type. */
 export function wrongCells(type: string, change: (cell: string) => string | null): Lie {
   return (_sql, outcome) => {
     if (outcome.kind !== 'rows') return undefined
@@ -59,7 +62,7 @@ export function wrongCells(type: string, change: (cell: string) => string | null
   }
 }
 
-/** Several faults in one target. */
+/** Combines several injected bugs. */
 export function together(...lies: readonly Lie[]): Lie {
   return (sql, outcome, sent) => lies.reduce((told, lie) => lie(sql, told, sent) ?? told, outcome)
 }

@@ -29,6 +29,6 @@ test.each([
     seesNot,
     'uses files, and nobody said where both sides see the same ones (--subject-files)',
   ],
-])('%j is met, or is not for a reason', (needs, extensions, sides, because) => {
+])('checks the requirements %j', (needs, extensions, sides, because) => {
   expect(unmetNeed(needs, extensions, sides)).toBe(because)
 })

@@ -47,7 +47,7 @@ async function run(lie: Lie, known: readonly KnownCase[] = [], text = CASE) {
       settings: two.settings,
       oracles: ORACLES.filter(({ name }) => name === 'differential'),
       confirm: 1,
-      // The clock stands still, so that no reduction ends early.
+      // The clock is frozen, so no reduction ends early.
       reduceBudgetMs: 1,
       nowMs: () => 0,
       signal: new AbortController().signal,
@@ -73,7 +73,7 @@ function acceptedAs(finding: FindingSummary): KnownCase {
   return { name: finding.id, file: finding.id, known, case: file }
 }
 
-test('once all findings of a run are accepted, the next run finds nothing but what is new', async () => {
+test('once all findings are accepted, the next run reports only new bugs', async () => {
   const faulty = together(wrongInteger, wrongText)
   const first = await run(faulty)
   expect(new Set(first.types)).toEqual(new Set(['INTEGER', 'VARCHAR']))
@@ -86,7 +86,7 @@ test('once all findings of a run are accepted, the next run finds nothing but wh
   expect(third.types).toEqual(['DATE'])
 })
 
-test('a new fault in a statement with an accepted difference is found', async () => {
+test('finds a new bug in a statement that has a known difference', async () => {
   const known = (await run(wrongInteger)).findings.map(acceptedAs)
   expect((await run(wrongInteger, known)).findings).toEqual([])
   const both = await run(together(wrongInteger, wrongText), known)
@@ -100,7 +100,7 @@ const inCopy =
     sent?.delivery === 'copy' ? lie(sql, outcome) : undefined
 const copied = (values: string) => `-- @delivery copy\nSELECT ${values};\n`
 
-test('types that were unreadable in COPY are accepted there with any value, and nowhere else', async () => {
+test('accepting types that are unreadable in COPY covers any value, but only in COPY', async () => {
   const faulty = together(unreadable('DATE'), unreadable('TIME'))
   const seen = copied("'2000-01-01'::DATE") + copied("'12:00:00'::TIME")
   const known = (await run(inCopy(faulty), [], seen)).findings.map(acceptedAs)
@@ -114,13 +114,13 @@ test('types that were unreadable in COPY are accepted there with any value, and 
   expect((await run(faulty, known, plain)).types.toSorted()).toEqual(['DATE', 'TIME'])
 })
 
-test('a type that was unreadable in a plain result is accepted in COPY, too', async () => {
+test('accepting a type that is unreadable in a plain result also covers COPY', async () => {
   const value = "'2000-01-01'::DATE"
   const known = (await run(unreadable('DATE'), [], `SELECT ${value};`)).findings.map(acceptedAs)
   expect((await run(unreadable('DATE'), known, copied("'2001-01-01'::DATE"))).findings).toEqual([])
 })
 
-test('the type that was seen is accepted, too, where the smallest case has another one', async () => {
+test('accepting a finding also covers its original type if the reduced case has a different one', async () => {
   const faulty = together(unreadable('DATE'), unreadable('TIMESTAMP'))
   const { findings, types } = await run(faulty, [], "SELECT 1, DATE '1999-12-31' FROM range(2);")
   expect(types).toEqual(['TIMESTAMP'])

@@ -19,7 +19,7 @@ const two = twoDuckDBs('parts')
 
 const CASES = 6
 
-/** Each case reads a number, a text and a date; one of each is wrong on the subject. */
+/** Each case reads a number, a string and a date. The subject gets one value of each type wrong. */
 const values: Workload = {
   name: 'values',
   summary: '',
@@ -41,11 +41,11 @@ const WRONG: Readonly<Record<string, string>> = { '2': '3', t1: 't', '2026-01-03
 interface Part {
   readonly shard?: Shard
   readonly before?: RunSoFar
-  /** How many wrong answers the subject gives before it is mended. */
+  /** The number of wrong results that the subject returns before it is fixed. */
   readonly lies?: number
 }
 
-/** The events of a process that runs a part of the cases. */
+/** Returns the events of a process that runs some of the cases. */
 async function eventsOf({ shard, before, lies = Number.POSITIVE_INFINITY }: Part = {}) {
   const events: EventBody[] = before
     ? []
@@ -86,7 +86,7 @@ function shown(events: readonly RunEvent[]) {
   return { cases: cases.toSorted(), causes: causes.toSorted() }
 }
 
-test('a run that is killed after any event goes on with the same cases and findings', async () => {
+test('a run that is killed after any event resumes with the same cases and findings', async () => {
   const whole = numbered(await eventsOf())
   expect(shown(whole).cases).toHaveLength(CASES)
   expect(shown(whole).causes.length).toBeGreaterThan(1)
@@ -104,7 +104,7 @@ function withoutNumber(event: EventBody | RunEvent): EventBody {
   return body
 }
 
-test('a wrong answer that was seen before the kill and never again is a finding', async () => {
+test('a wrong result that only appeared before the kill is still a finding', async () => {
   const whole = numbered(await eventsOf())
   const first = whole.findIndex(({ type }) => type === 'mismatch-seen')
   const before = soFar(whole.slice(0, first + 1))
@@ -118,7 +118,7 @@ test('a wrong answer that was seen before the kill and never again is a finding'
   ])
 })
 
-test('merged shards have the cases and findings of one run, also where one was run twice', async () => {
+test('merged shards match a single run, even if one shard ran twice', async () => {
   const parts = [1, 2, 3].map((part) => ({ shard: { part, of: 3 } }))
   const logs: RunEvent[][] = []
   for (const part of parts) {
@@ -134,7 +134,7 @@ test('merged shards have the cases and findings of one run, also where one was r
   const partly = mergedLog([killed, ...others])
   const before = soFar(numbered([partly.started, ...partly.events].map(withoutNumber)))
   const rest = await eventsOf({ before })
-  // Of findings with one cause, another one may have come first.
+  // Among findings with the same cause, a different one may have come first.
   const [all, whole] = [numbered([...before.events, ...rest].map(withoutNumber)), await eventsOf()]
   expect(shown(all).cases).toEqual(shown(numbered(whole)).cases)
   expect(shown(all).causes).toHaveLength(shown(numbered(whole)).causes.length)

@@ -15,7 +15,7 @@ const workloads = fc
 
 const keys = (schedule: Schedule) => schedule.take(1_000).map(({ id }) => caseKey(id))
 
-test('the shards of a run have its cases, each once, whether machines count from 0 or from 1', () =>
+test('the shards cover each case exactly once, whether they are numbered from 0 or from 1', () =>
   fc.assert(
     fc.property(
       workloads,
@@ -31,13 +31,13 @@ test('the shards of a run have its cases, each once, whether machines count from
     ),
   ))
 
-test('each workload goes round the shards', () => {
+test('each shard gets cases of every workload', () => {
   const all = Array.from({ length: 8 }, (_, at) => workload(`w${at}`, false))
   const own = new Schedule(all, 1n, 64, { shard: { part: 3, of: 8 } }).take(64)
   expect(new Set(own.map(({ id }) => id.workload)).size).toBe(8)
 })
 
-test('what is finished is not run again', () => {
+test('skips finished cases', () => {
   const all = [workload('a', false), workload('b', false)]
   const rest = new Schedule(all, 1n, 5, { finished: new Set(['a 0', 'b 1']) })
   expect(keys(rest)).toEqual(['b 0', 'a 1', 'a 2'])

@@ -16,11 +16,13 @@ test.each([
   'CREATE INDEX i ON t (a)',
   'WITH t(a) AS (SELECT 1) FROM t',
   'SELECT * FROM (VALUES (1)) AS t(a)',
-])('a table with its columns is no function: %s', (sql) => expect(functionsOf(sql)).toEqual([]))
+])('a table with a column list is not a function: %s', (sql) =>
+  expect(functionsOf(sql)).toEqual([]),
+)
 
 test.each([
   ['SELECT DISTINCT ON (a) sum(b) FROM t JOIN u ON abs(a) = b', ['sum', 'abs']],
   ['CREATE MACRO m(x) AS sum(x)', ['m', 'sum']],
-])('what is called is a function: %s', (sql, functions) =>
+])('a called name is a function: %s', (sql, functions) =>
   expect(functionsOf(sql)).toEqual(functions),
 )

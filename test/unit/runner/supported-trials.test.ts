@@ -23,7 +23,7 @@ const NO_FUNCTION: Outcome = {
   message: 'Catalog Error: Scalar Function with name list_sum does not exist!',
 }
 
-/** An endpoint that answers what fits with an error, and the texts that reached it. */
+/** An endpoint that returns this error for matching statements, and records the texts that it receives. */
 function refusing(what: RegExp, answer: Outcome, profile = generic) {
   return telling((sql) => (what.test(sql) ? answer : undefined), profile)
 }
@@ -54,8 +54,8 @@ function telling(lie: Lie, profile = generic) {
 
 const REASON = `the endpoint refuses the function list_sum: ${NO_FUNCTION.message}`
 
-describe('what an unknown endpoint refuses', () => {
-  test('is left out of its case, and not sent again', async () => {
+describe('a statement that an unknown endpoint rejects', () => {
+  test('is skipped in its case, and not sent again', async () => {
     const run = refusing(/list_sum/, NO_FUNCTION)
     const first = await run('SELECT 1; SELECT list_sum([1, 2]); SELECT [3];')
     expect(first).toMatchObject({ found: undefined, reasons: [`1 ${REASON}`] })
@@ -64,7 +64,7 @@ describe('what an unknown endpoint refuses', () => {
     expect(second.sent.filter((sql) => sql.includes('list_sum'))).toEqual([])
   })
 
-  test('is sent as a simple query where only the way to send it is refused', async () => {
+  test('is sent as a simple query if only its protocol mode is rejected', async () => {
     const message = 'no binary results'
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message }
     const run = telling((_sql, _outcome, sent) => (sent?.wire?.results ? answer : undefined))
@@ -78,14 +78,14 @@ describe('what an unknown endpoint refuses', () => {
     expect(second.sent.filter((one) => one.includes('DATE'))).toHaveLength(1)
   })
 
-  test('is recognised by the type of a result, which its text does not show', async () => {
+  test('is recognized by its result type, which its text does not show', async () => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'no decimals' }
     const run = refusing(/\.5/, answer)
     await run('SELECT 1; SELECT 1.5;')
     expect((await run('SELECT 2.5; SELECT 2;')).sent).toEqual(['SELECT 2'])
   })
 
-  test('is a column where a table cannot hold its type', async () => {
+  test('loses a column whose type the endpoint cannot store', async () => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'no maps' }
     const run = refusing(/MAP\(/, answer)
     const sql = `CREATE TABLE t (a INTEGER, m MAP(VARCHAR, INTEGER));
@@ -103,12 +103,12 @@ SELECT a FROM t;`
   test.each([
     ['a constraint', /PRIMARY KEY/, 'CREATE TABLE t (a INTEGER PRIMARY KEY, b DATE);'],
     [
-      'a statement that the reference refuses with another column',
+      'a statement that the reference rejects with a different column',
       /^INSERT/,
       `CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t (a INTEGER, b mood);
       INSERT INTO t VALUES (1, 'ok');`,
     ],
-  ])('is not a type where it is %s', async (_, refused, sql) => {
+  ])('is not blamed on a type if the cause is %s', async (_, refused, sql) => {
     const answer: Outcome = { kind: 'error', errorClass: 'not-implemented', message: 'not yet' }
     const { reasons } = await refusing(refused, answer)(sql)
     expect(reasons).not.toEqual([])
@@ -125,7 +125,7 @@ SELECT a FROM t;`
   test.each([
     ['the rest of three cases', '2', 'BEGIN;\n'],
     ['three connections and has never worked', 'SELECT', ''],
-  ])('is a whole delivery once that has cost %s', async (_, at, before) => {
+  ])('disables its whole protocol mode once that mode has cost %s', async (_, at, before) => {
     const run = losingAt(at)
     for (const text of ['1', '2', '32', '42']) await run(before + prepared(text))
     const { found, simplified } = await run(prepared('1'))
@@ -140,16 +140,19 @@ SELECT a FROM t;`
     ['a statement that fails', 'prepared', 'nothing'],
     ['a row limit', 'prepared fetch=2', '2'],
     ['the messages of a driver and a statement that fails', 'prepared messages=PDHBE', 'nothing'],
-  ])('is a delivery only with %s, if only that loses connections', async (how, delivery, text) => {
-    const run = losingAt(text)
-    const lossy = `BEGIN;\n-- @delivery ${delivery}\nSELECT ${text};`
-    for (const one of [prepared('1'), lossy, lossy, lossy]) await run(one)
-    const because = `3 statements had no proper answer at the delivery prepared with ${how}`
-    expect((await run(lossy)).simplified).toEqual([{ what: 'statement', because, count: 1 }])
-    expect((await run(prepared('1'))).simplified).toEqual([])
-  })
+  ])(
+    'disables its protocol mode only with %s, if only that loses connections',
+    async (how, delivery, text) => {
+      const run = losingAt(text)
+      const lossy = `BEGIN;\n-- @delivery ${delivery}\nSELECT ${text};`
+      for (const one of [prepared('1'), lossy, lossy, lossy]) await run(one)
+      const because = `3 statements had no proper answer at the delivery prepared with ${how}`
+      expect((await run(lossy)).simplified).toEqual([{ what: 'statement', because, count: 1 }])
+      expect((await run(prepared('1'))).simplified).toEqual([])
+    },
+  )
 
-  test('is a whole delivery that has never worked, in whichever forms it was lost', async () => {
+  test('disables a protocol mode that has never worked, whichever variants failed', async () => {
     const run = losingAt('SELECT')
     for (const form of ['fetch=2', 'results=binary', 'messages=PDHBE'])
       await run(`-- @delivery prepared ${form}\nSELECT 1;`)
@@ -159,31 +162,31 @@ SELECT a FROM t;`
   test.each([
     ['single queries lose their connections', ''],
     ['several statements come after one lost connection', 'BEGIN;\n'],
-  ])('is no delivery where %s', async (_, before) => {
+  ])('does not disable its protocol mode if %s', async (_, before) => {
     const run = losingAt('2')
     await run(before + ['1', '2', '32', '42'].map(prepared).join(''))
     expect(await run(prepared('1'))).toMatchObject({ simplified: [] })
   })
 
-  test('is a finding where the type of an argument was lost', async () => {
+  test("is a finding if the endpoint lost an argument's type", async () => {
     const message = 'Binder Error: Could not choose a best candidate function for the function call'
     const run = refusing(/\+/, { kind: 'error', errorClass: 'binder', message })
     expect(await run('SELECT 1 + 1;')).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
-  test('is a finding where the profile says all that there is to say', async () => {
+  test('is a finding if the profile is complete', async () => {
     const run = refusing(/list_sum/, NO_FUNCTION, duckdb)
     expect(await run('SELECT list_sum([1, 2]);')).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
-  test('is a finding where it is a table that the case has made', async () => {
+  test('is a finding if the error is about a table that the case created', async () => {
     const message = 'Catalog Error: Table with name t does not exist!'
     const run = refusing(/FROM t/, { kind: 'error', errorClass: 'catalog', message })
     const found = await run('CREATE TABLE t (i INTEGER); SELECT i FROM t;')
     expect(found).toMatchObject({ found: 'outcome', reasons: [] })
   })
 
-  test('is a finding where all that is in it was seen to work', async () => {
+  test('is a finding if all its features have worked before', async () => {
     const run = refusing(/99/, { ...NO_FUNCTION, message: 'Parser Error: no' } as Outcome)
     const found = await run('SELECT 1 + 2; SELECT 99 + 2;')
     expect(found).toMatchObject({ found: 'outcome', reasons: [] })
@@ -269,7 +272,7 @@ describe('learning from isolated statements', () => {
   })
 })
 
-test('clients begin behind the same statements when one of them is sent as several', () => {
+test('clients start at the same point when an earlier step is split into several', () => {
   const refusals = new Refusals([{ needs: ['delivery:pipeline'], because: 'it refuses %' }])
   const created = 'CREATE TABLE t (i INTEGER); INSERT INTO t VALUES (1)'
   const plan: Plan = {
@@ -286,7 +289,7 @@ test('clients begin behind the same statements when one of them is sent as sever
   expect(supported.clients).toMatchObject([{ at: 2 }])
 })
 
-test('without a reference, a statement that is meant to fail is no refusal', async () => {
+test('without a reference, an expected failure is not a rejection', async () => {
   const refusals = new Refusals()
   const trials = new SupportedTrials({
     sides: { reference: absentTarget, subject: two.honest, profile: generic },

@@ -7,7 +7,7 @@ import { twoDuckDBs } from './two-duckdbs.js'
 
 const two = twoDuckDBs('outcome')
 
-test('of a batch, the statement that the reference refuses is named', async () => {
+test('names the statement in a batch that the reference rejects', async () => {
   const plan = planOfStatements([statement('SELECT 1; COMMIT')])
   const { reference, settings } = two
   const side = { scope: settings.nextScope(), settings, oracles: [], profile: undefined }

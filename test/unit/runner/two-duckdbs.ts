@@ -5,11 +5,11 @@ import { afterAll, beforeAll } from 'vitest'
 import type { Scope, Target } from '../../../src/model/target.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 
-/** Two DuckDBs of a test file, there while its tests run. */
+/** Two DuckDB targets that stay open while a test file runs. */
 export interface TwoDuckDBs {
   readonly reference: Target
   readonly honest: Target
-  /** Scopes that were taken so far. */
+  /** The number of scopes allocated so far. */
   readonly scopes: number
   readonly settings: {
     readonly timeoutMs: number
@@ -18,7 +18,7 @@ export interface TwoDuckDBs {
   }
 }
 
-/** Opens both before the tests of a file and closes them behind the last. */
+/** Opens both targets before a file's tests, and closes them afterwards. */
 export function twoDuckDBs(name: string): TwoDuckDBs {
   const directory = mkdtempSync(join(tmpdir(), `goldeneye-${name}-`))
   const opened: Target[] = []

@@ -20,7 +20,7 @@ function asking(name: string, sql: string): Workload {
   return { name, summary: '', requires: [], features: [], plan }
 }
 
-/** What a run says of an endpoint that gives a number less for seven, and a text more for `x`. */
+/** Summarizes the events of a run against an endpoint that returns 6 for 7, and `xx` for `x`. */
 async function told(
   { questions, ...budget }: Budget & { readonly questions?: readonly string[] },
   workloads = [asking('numbers', 'SELECT 7;'), asking('texts', "SELECT 'x';")],
@@ -33,7 +33,7 @@ async function told(
     if (sql.includes('7')) return { ...outcome, rows: [['6']] }
     return sql.includes("'x'") ? { ...outcome, rows: [['xx']] } : undefined
   })
-  // A statement takes a second. An investigation runs the perturbed reference, which takes a hundred.
+  // A statement takes 1 second. Triage runs the perturbed reference, which takes 100.
   let now = 0
   const events: EventBody[] = []
   await runCampaign(
@@ -76,7 +76,7 @@ describe('triage', () => {
     ])
   })
 
-  test('waits until the cases have run if there is one', async () => {
+  test('waits until the cases have run if there is a time limit', async () => {
     expect(await told({ cases: 2, durationMs: 60_000 }, undefined, 0)).toEqual([
       ...['seen numbers', 'case numbers', 'seen texts', 'case texts'],
       ...['finding numbers', 'finding texts'],
@@ -88,7 +88,7 @@ describe('triage', () => {
     expect(events.slice(-3)).toEqual(['finding both', 'finding both', 'not reduced yet'])
   })
 
-  test('reports no result that the reference does not repeat', async () => {
+  test('ignores results that are nondeterministic on the reference', async () => {
     const sql = "CREATE TABLE r AS SELECT uuid() AS u; SELECT u FROM r; SELECT 'x';"
     const events = await told({ durationMs: 1_000 }, [asking('random', sql)])
     expect(events).toEqual(['seen random', 'case random', 'finding random'])
@@ -121,8 +121,8 @@ test.each([10_000, 60_000, 3_600_000])(
   },
 )
 
-describe('the small questions', () => {
-  test('end at the first grave finding, if one is enough', async () => {
+describe('smoke checks', () => {
+  test('stop at the first severe finding with --max-findings 1', async () => {
     const questions = ['SELECT 1;', 'SELECT 7;', 'SELECT 2;']
     expect(await told({ questions, maxFindings: 1 })).toEqual([
       'case questions',
@@ -132,7 +132,7 @@ describe('the small questions', () => {
     ])
   })
 
-  test('say how many of them got no time', async () => {
+  test('report how many did not fit into the duration', async () => {
     const questions = ['SELECT 1 AS slow;', 'SELECT 2;', 'SELECT 3;']
     expect(await told({ questions, durationMs: 500_000 }, [])).toEqual([
       'case questions',
@@ -141,7 +141,7 @@ describe('the small questions', () => {
   })
 })
 
-test('a hang counts although its case is run again without a refused statement', async () => {
+test('a hang is reported even if its case is rerun without a rejected statement', async () => {
   let isFirst = true
   const subject = lyingTarget(two.honest, (sql) => {
     if (sql.includes('list_sum'))

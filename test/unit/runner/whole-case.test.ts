@@ -28,7 +28,7 @@ describe('which cases must run alone', () => {
   ])('%j: %s', (sql, why) => expect(exclusiveReason(planOf(sql))).toBe(why))
 })
 
-describe('what a case asks of the endpoint', () => {
+describe('the capabilities and secrets that a case requires', () => {
   test.each([
     ['SELECT 1;', undefined, undefined],
     ['SELECT 1; -- a\n-- @session b\nSELECT 2;', 'multi-session', 0],
@@ -47,7 +47,7 @@ describe('what a case asks of the endpoint', () => {
     ['INSERT INTO t VALUES (1) RETURNING i;', 'returning', 0],
     ["INSERT INTO t VALUES ('a RETURNING b');", undefined, undefined],
     ['INSERT INTO t VALUES (1) ON CONFLICT DO NOTHING;', 'on-conflict', 0],
-  ])('%j asks for %s in step %s', (sql, capability, stepIndex) => {
+  ])('%j requires %s at step %s', (sql, capability, stepIndex) => {
     const nothing = { ...duckdb, capabilities: new Set<never>() }
     const found = lacking(planOf(sql), nothing)
     expect(found && [found.capability, found.stepIndex]).toEqual(
@@ -57,7 +57,7 @@ describe('what a case asks of the endpoint', () => {
     expect(lacking(planOf(sql), everything)).toBeUndefined()
   })
 
-  test('a secret that nobody gave, also in a parameter', () => {
+  test('finds an unset secret, also in a parameter', () => {
     const plan = planOf("SELECT '${secret:a}';\n-- @params VARCHAR '${secret:b}'\nSELECT $1;")
     expect(missingSecret(plan, () => false)).toEqual({ name: 'a', stepIndex: 0 })
     expect(missingSecret(plan, (name) => name === 'a')).toEqual({ name: 'b', stepIndex: 1 })
@@ -65,7 +65,7 @@ describe('what a case asks of the endpoint', () => {
   })
 })
 
-describe('why a trial shows no agreement', () => {
+describe('vacuous agreement', () => {
   const LATE = { kind: 'unknown', reason: 'timeout', detail: 'no answer in 5 ms' } as const
   const refusal = { ...failed('25P02'), errorClass: 'transaction' } as const
   const trialOf = (expects: Parameters<typeof statement>[1], outcome = integers('1')) => {
@@ -75,13 +75,13 @@ describe('why a trial shows no agreement', () => {
   }
   const sides = { profile: duckdb }
 
-  test('as expected, and where nothing is expected', () => {
+  test('accepts an expected outcome, and any outcome if there is no expectation', () => {
     expect(vacuousAgreement(trialOf({}, failed('42P01')), sides)).toBeUndefined()
     expect(vacuousAgreement(trialOf({ expect: 'ok' }), sides)).toBeUndefined()
     expect(vacuousAgreement(trialOf({ expect: 'other' }, failed('42P01')), sides)).toBeUndefined()
   })
 
-  test('an error for a success, a success for an error, another error', () => {
+  test('reports an unexpected error, a missing error, and the wrong error class', () => {
     expect(vacuousAgreement(trialOf({ expect: 'ok' }, failed('42P01')), sides)).toEqual({
       stepIndex: 1,
       because: 'the reference gives error other 42P01: no, and the case expects no error',
@@ -95,7 +95,7 @@ describe('why a trial shows no agreement', () => {
     expect(vacuousAgreement(trialOf({ expect: 'binder' }, refusal), postgres)).toBeUndefined()
   })
 
-  test('a statement that must succeed and that both sides refuse is a mistake of the case', () => {
+  test('reports a statement that should succeed but fails on both sides as a mistake in the case', () => {
     expect(brokenExpectation(trialOf({ expect: 'ok' }, failed('42P01')))).toEqual({
       stepIndex: 1,
       because: 'it expects no error, and both sides give error other 42P01: no',
@@ -108,7 +108,7 @@ describe('why a trial shows no agreement', () => {
       expect(brokenExpectation(fine)).toBeUndefined()
   })
 
-  test('no answer from either side', () => {
+  test('reports a side that does not respond', () => {
     const [answered, late] = [{ outcomes: [DONE] }, { outcomes: [LATE] }]
     const evidence = evidenceOf({ answers: [answered] }, { answers: [late] })
     expect(vacuousAgreement({ evidence, verdicts: [] }, sides)).toEqual({

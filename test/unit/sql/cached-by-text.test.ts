@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cachedByText } from '../../../src/sql/cached-by-text.js'
 
-test('a text is read once, until others have taken its place', () => {
+test('computes each text once, until it is evicted', () => {
   const read: string[] = []
   const lengthOf = cachedByText((text) => {
     read.push(text.slice(0, 5))

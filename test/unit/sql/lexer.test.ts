@@ -37,7 +37,7 @@ const hostileText = () =>
     fc.array(fc.constantFrom(...PIECES)).map((parts) => parts.join('')),
   )
 
-test('the tokens of any text, joined, are the text', () =>
+test('joining the tokens of any text restores the text', () =>
   fc.assert(
     fc.property(hostileText(), (text) => {
       const tokens = tokenize(text)
@@ -95,7 +95,7 @@ test.each([
   "SELECT E'\\';'; SELECT 1",
   'SELECT ";" FROM (SELECT 1 AS ";"); SELECT 1/*;/*;*/;*/;',
   "SELECT x';a';SELECT 'a'\n'b;'",
-])('DuckDB splits %s alike', async (text) => {
+])('splits %s as DuckDB does', async (text) => {
   const connection = await instance.connect()
   const extracted = await connection.extractStatements(text)
   expect(splitStatements(text).length).toBe(extracted.count)

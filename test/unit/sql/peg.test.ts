@@ -45,7 +45,7 @@ describe('a grammar in DuckDB’s notation', () => {
     expect(small && parseText(sql, small) !== undefined).toBe(isTaken)
   })
 
-  test('what is in another notation is none, and a small one is not DuckDB’s', () => {
+  test('rejects other notations, and a grammar too small to be DuckDB’s', () => {
     expect(readGrammar("Statement ::= 'A' | 'B';")).toBeUndefined()
     expect(readGrammar("Statement <- ('A'")).toBeUndefined()
     expect(usableGrammar("Statement <- 'A'")).toBeUndefined()
@@ -65,11 +65,11 @@ const TAKEN = [
 ]
 
 describe('DuckDB’s own grammar', () => {
-  test('has its hundreds of rules', () => {
+  test('has hundreds of rules', () => {
     expect(duckdb.ruleNames.length).toBeGreaterThan(500)
   })
 
-  test.each(TAKEN)('takes %s', (sql) => {
+  test.each(TAKEN)('accepts %s', (sql) => {
     expect(parseText(sql, duckdb)).toBeDefined()
   })
 
@@ -79,11 +79,11 @@ describe('DuckDB’s own grammar', () => {
     ['half a bracket', 'SELECT (1'],
     ['an open string', "SELECT 'a"],
     ['a second statement that is none', 'SELECT 1; SELEC 2'],
-  ])('leaves what it does not take: %s', (_, sql) => {
+  ])('rejects invalid input: %s', (_, sql) => {
     expect(parseText(sql, duckdb)).toBeUndefined()
   })
 
-  test('a tree says what is what', () => {
+  test('labels the parts of a statement with their rules', () => {
     const sql = 'INSERT INTO main.t (a, b) VALUES (1, -2), ($1, now())'
     expect(rules(sql, 'InsertTarget')).toEqual(['main.t'])
     expect(rules(sql, 'ValuesExpressions')).toEqual(['(1, -2)', '($1, now())'])
@@ -93,7 +93,7 @@ describe('DuckDB’s own grammar', () => {
     expect(tree?.statements[0] && nodeOf(tree.statements[0], 'InsertStatement')).toBeUndefined()
   })
 
-  test('children lie inside of their parents, in order', () => {
+  test('children lie inside their parents, in order', () => {
     const sql =
       "CREATE VIEW v AS SELECT a, CASE WHEN b THEN 'c' END FROM (VALUES (1, 2)) w(a, b) ORDER BY a"
     const check = ({ start, end, children }: SyntaxNode) => {
@@ -111,7 +111,7 @@ describe('DuckDB’s own grammar', () => {
     expect(statement?.end).toBe(tokenize(sql).filter(({ kind }) => kind !== 'whitespace').length)
   })
 
-  test.each(TAKEN)('an outline of %s has the nodes of its rules, and no others', (sql) => {
+  test.each(TAKEN)('a filtered tree of %s has only the nodes of the requested rules', (sql) => {
     const wanted = ['BaseTableName', 'ColumnReference', 'MergeMatch']
     const whole = parseText(sql, duckdb)?.statements.flatMap((one) => nodesOf(one, ...wanted))
     const outline = parseText(sql, duckdb, new Set(wanted))?.statements
@@ -124,7 +124,7 @@ describe('DuckDB’s own grammar', () => {
     expect(found?.map(placeOf)).toEqual(whole?.map(placeOf))
   })
 
-  test('rows like the one before are not parsed, and have the same tree', () => {
+  test('rows with the same shape reuse the tree of the previous row', () => {
     const values = [
       '1',
       "'a'",
@@ -164,7 +164,7 @@ describe('DuckDB’s own grammar', () => {
     expect(attempts(1_000)).toBe(attempts(10))
   })
 
-  test('no text is too much for it', () => {
+  test('survives deeply nested, long and random input', () => {
     const deep = (open: string, close: string) =>
       `SELECT ${open.repeat(3_000)}1${close.repeat(3_000)}`
     expect(parseText(deep('(', ')'), duckdb)).toBeUndefined()

@@ -24,15 +24,15 @@ test.each([
   expect(bind(text)).toBe(bound)
 })
 
-test('what was put in is not read again', () => {
+test('does not expand placeholders in a substituted value', () => {
   expect(bind('${secret:key}')).toBe('${schema}')
 })
 
-test('an unknown secret is the user’s mistake', () => {
+test('an unknown secret is a usage error', () => {
   expect(() => bind('${secret:other}')).toThrow(UsageError)
 })
 
-test('placeholders are listed in order and print as they were', () => {
+test('lists placeholders in order and prints them unchanged', () => {
   const text = '${db:a} ${schema} ${db:a} ${x}'
   expect(placeholdersIn(text).map(placeholderText)).toEqual(['${db:a}', '${schema}', '${db:a}'])
 })

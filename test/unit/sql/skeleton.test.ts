@@ -34,7 +34,7 @@ test.each([
   ['the number of elements', 'SELECT [1, 2, 3]', 'SELECT [1]'],
   ['the order of items', 'SELECT a, sum(b) FROM t', 'SELECT sum(b), a FROM t'],
   ['a semicolon', 'SELECT 1;', 'SELECT 1'],
-])('%s make no other shape', (_, one, other) => expect(skeleton(one)).toBe(skeleton(other)))
+])('the skeleton ignores %s', (_, one, other) => expect(skeleton(one)).toBe(skeleton(other)))
 
 test.each([
   ['functions', 'SELECT sum(a) FROM t', 'SELECT avg(a) FROM t'],
@@ -45,7 +45,9 @@ test.each([
   ['directions', 'SELECT a FROM t ORDER BY a', 'SELECT a FROM t ORDER BY a DESC'],
   ['joins', 'SELECT * FROM t', 'SELECT * FROM t, u'],
   ['the same column twice', 'SELECT a + a FROM t', 'SELECT a + b FROM t'],
-])('%s make another shape', (_, one, other) => expect(skeleton(one)).not.toBe(skeleton(other)))
+])('the skeleton distinguishes %s', (_, one, other) =>
+  expect(skeleton(one)).not.toBe(skeleton(other)),
+)
 
 test.each([
   ['SELECT 1', 'SELECT', true],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { parseDuckType } from '../../../src/types/duck-type.js'
 import { isFittingOid } from '../../../src/types/fitting-oid.js'
 
-/** An OID that a server may give to a type of its own. */
+/** An OID that a server might assign to a custom type. */
 const OWN = 90_001
 
 test.each([
@@ -22,7 +22,7 @@ test.each([
   ['BIT', [1560, 1562, 25], [20]],
   ['INTEGER[]', [1007, 1016, 25, 1043, OWN], [0 + 23, 1015, 1182]],
   ['INTEGER[][]', [1007, 25], [23]],
-  // Types that only DuckDB has: text, one of the server's own, or a type that can hold the values.
+  // DuckDB-only types: text, a custom type, or a type that can hold the values.
   ['HUGEINT', [1700, 20, 701, 25, OWN], [16, 1082]],
   ['UTINYINT', [21, 23, 18], [1114]],
   ['UINTEGER', [20, 26, 25], [17]],
@@ -32,7 +32,7 @@ test.each([
   ['MAP(INTEGER, VARCHAR)', [25, 1043, OWN], [23]],
   ['HUGEINT[]', [1231, 1016, 1009, 25], [1182]],
   ['"NULL"', [0, 23, 25, 705], []],
-] as const)('%s is sent as %j, and not as %j', (name, right, wrong) => {
+] as const)('%s may be sent as %j, but not as %j', (name, right, wrong) => {
   const type = parseDuckType(name)
   expect(right.filter((oid) => !isFittingOid(type, oid))).toEqual([])
   expect(wrong.filter((oid) => isFittingOid(type, oid))).toEqual([])

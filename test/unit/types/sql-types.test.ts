@@ -11,7 +11,7 @@ import { useReference } from '../values/reference.js'
 
 const reference = useReference()
 
-/** What a type of the table does not have, and why it does not need it. */
+/** The parts that some types lack, and why they do not need them. */
 const EXCEPTIONS: Readonly<
   Record<string, { readonly lacks: readonly string[]; readonly because: string }>
 > = {
@@ -32,21 +32,24 @@ const NOT_SCALAR: Readonly<Record<string, string>> = {
   TYPE: 'no value of it can be stored',
 }
 
-test.each([...SCALAR_NAMES, 'DECIMAL'])('%s has all that a type needs', async (name) => {
-  const column = COLUMN_TYPES.find((one) => typeKey(parseDuckType(one.name)) === name)
-  const probed = PROBED_TYPES.find(({ type }) => typeKey(type) === name)
-  const value = column?.edges[0] ?? probed?.edges[0]
-  const type = parseDuckType(column?.name ?? probed?.type.name ?? name)
-  const has = {
-    'column generator': column !== undefined,
-    'probed type': probed !== undefined,
-    ...(await codecsOf(type, typeof value === 'string' ? value : undefined)),
-  }
-  const lacks = Object.entries(has).flatMap(([what, isThere]) => (isThere ? [] : [what]))
-  expect(lacks).toEqual(EXCEPTIONS[name]?.lacks ?? [])
-})
+test.each([...SCALAR_NAMES, 'DECIMAL'])(
+  '%s has a generator, a probe and all codecs',
+  async (name) => {
+    const column = COLUMN_TYPES.find((one) => typeKey(parseDuckType(one.name)) === name)
+    const probed = PROBED_TYPES.find(({ type }) => typeKey(type) === name)
+    const value = column?.edges[0] ?? probed?.edges[0]
+    const type = parseDuckType(column?.name ?? probed?.type.name ?? name)
+    const has = {
+      'column generator': column !== undefined,
+      'probed type': probed !== undefined,
+      ...(await codecsOf(type, typeof value === 'string' ? value : undefined)),
+    }
+    const lacks = Object.entries(has).flatMap(([what, isThere]) => (isThere ? [] : [what]))
+    expect(lacks).toEqual(EXCEPTIONS[name]?.lacks ?? [])
+  },
+)
 
-/** A codec is there if it gives the value that DuckDB has. */
+/** A codec counts as present if it reproduces DuckDB's value. */
 async function codecsOf(type: DuckType, value: string | undefined) {
   if (value === undefined)
     return { 'DuckDB decoder': false, 'text codec': false, 'binary codec': false }
@@ -63,7 +66,7 @@ async function codecsOf(type: DuckType, value: string | undefined) {
   }
 }
 
-test('every type in the catalog of DuckDB is in the table', async () => {
+test("every type in DuckDB's catalog is in the type table", async () => {
   const { rows } = await reference.select('SELECT DISTINCT logical_type FROM duckdb_types()')
   const known = [...SCALAR_NAMES, 'DECIMAL', ...Object.keys(NOT_SCALAR)]
   const names = rows.map(([name]) => (name === 'NULL' ? '"NULL"' : String(name)))

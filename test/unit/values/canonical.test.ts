@@ -92,7 +92,7 @@ test.each(NESTED)('%s', async (sql, canonical) => {
   expect(rows).toEqual([[canonical]])
 })
 
-test('values that SQL calls equal are kept apart', async () => {
+test('distinguishes values that SQL considers equal', async () => {
   const { rows } = await reference.select(`
     SELECT '0.0'::DOUBLE, '-0.0'::DOUBLE, INTERVAL '1 month', INTERVAL '30 days', [NULL], ['NULL']`)
   expect(new Set(rows[0]).size).toBe(6)

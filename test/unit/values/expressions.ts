@@ -23,7 +23,7 @@ const special = fc.constantFrom(
   ...['nan', 'inf', '-inf', '-0.0', '1e308', '4.9e-324', '2.2e-308', '3.4e38', '1e-45', '1e-38'],
   ...['1e15', '123456789012345680', '0.000001', '0.0000001', '0.1', '16777216', '9007199254740993'],
 )
-/** The first microsecond that PostgreSQL's binary format holds, and the last one of DuckDB. */
+/** From the earliest microsecond that PostgreSQL's binary format can hold to the latest that DuckDB can. */
 const micros = within(-9_222_425_352_054_775_807n, 9_223_372_036_854_775_806n)
 const nearMicros = within(-62_135_596_800_000_000n, 253_402_300_799_999_999n)
 const day = 86_400_000_000n
@@ -108,7 +108,7 @@ export const SCALARS: Readonly<Record<string, fc.Arbitrary<string>>> = {
     ),
   ),
   TIMESTAMP_NS: bits(60n).map((n) => `make_timestamp_ns(${n})`),
-  // Years 1 to 9999: far outside of them DuckDB prints some values one millisecond off.
+  // Years 1 to 9999 only. Far outside that range, DuckDB prints some values one millisecond off.
   'TIMESTAMP WITH TIME ZONE': nearMicros.map((n) => `make_timestamptz(${n})`),
   INTERVAL: fc
     .tuple(
@@ -151,7 +151,7 @@ function struct(fields: readonly (readonly [name: string, of: Typed])[]): Typed 
   return { type: `STRUCT(${spelled})`, value }
 }
 
-/** One entry: keys that differ as SQL may be equal as values, of which a MAP has one. */
+/** Maps have at most one entry, because keys with different SQL texts may have equal values. */
 function map(key: Typed, of: Typed): Typed {
   const type = `MAP(${key.type}, ${of.type})`
   const value = fc.tuple(key.value, orNull(of)).map(([k, v]) => `map([${k}], [${v}])::${type}`)

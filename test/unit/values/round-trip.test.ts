@@ -11,7 +11,7 @@ const reference = useReference()
 
 const cast = (type: string) => (value: unknown) => `${quoteString(String(value))}::${type}`
 
-/** SQL expressions of random values, by type; a VARIANT's text says nothing of its type (see lostOnWire). */
+/** Random SQL expressions by type. A VARIANT's text does not reveal its type (see lostOnWire). */
 const EXPRESSIONS: Readonly<Record<string, fc.Arbitrary<string>>> = {
   ...SCALARS,
   'VARCHAR[]': fc
@@ -41,7 +41,7 @@ const EXPRESSIONS: Readonly<Record<string, fc.Arbitrary<string>>> = {
 }
 
 test.each(Object.entries(EXPRESSIONS))(
-  '%s: a value from DuckDB and its text, read again, are the same',
+  '%s: decoding the text of a DuckDB value gives the same canonical value',
   async (_, expression) => {
     await fc.assert(
       fc.asyncProperty(fc.array(expression, { minLength: 1, maxLength: 40 }), async (values) => {
@@ -63,7 +63,7 @@ test.each(Object.entries(EXPRESSIONS))(
 )
 
 test.each(['VARCHAR[]', 'BLOB[]', 'STRUCT', 'MAP'])(
-  '%s: the JSON that DuckDB makes of a value is that value in a json column',
+  "%s: DuckDB's to_json output decodes to the original value in a json column",
   async (name) => {
     const values = fc.sample(EXPRESSIONS[name] as fc.Arbitrary<string>, { numRuns: 100, seed: 1 })
     const list = values.map((value) => `(${value})`).join(', ')

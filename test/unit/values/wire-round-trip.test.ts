@@ -11,7 +11,7 @@ import { useWire, type WireColumn } from './wire.js'
 
 const wire = useWire()
 
-/** In process, in text and in binary one value has one canonical text; the wire has no tags. */
+/** Expects the same canonical text in process, in text format and in binary. The protocol drops tags. */
 function expectOneValue({ type, canonical, text, binary }: WireColumn): void {
   const duckType = parseDuckType(type)
   const expected = canonical.map((cell) => project(cell, duckType, 'untagged'))
@@ -22,16 +22,19 @@ function expectOneValue({ type, canonical, text, binary }: WireColumn): void {
   expect(binary.cells.map((cell) => wireCanonical(cell, binary.type))).toEqual(alone)
 }
 
-test.each(Object.entries(SCALARS))('%s: one value, whichever way it comes', async (_, value) => {
-  await fc.assert(
-    fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 60 }), async (values) => {
-      const list = [...values, 'NULL'].map((sql) => `(${sql})`).join(', ')
-      const [column] = await wire.columns(`SELECT v FROM (VALUES ${list}) AS t(v)`)
-      expectOneValue(column as WireColumn)
-    }),
-    { numRuns: 4 },
-  )
-})
+test.each(Object.entries(SCALARS))(
+  '%s: decodes the same in process, in text and in binary',
+  async (_, value) => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 60 }), async (values) => {
+        const list = [...values, 'NULL'].map((sql) => `(${sql})`).join(', ')
+        const [column] = await wire.columns(`SELECT v FROM (VALUES ${list}) AS t(v)`)
+        expectOneValue(column as WireColumn)
+      }),
+      { numRuns: 4 },
+    )
+  },
+)
 
 test('nested values of any type', async () => {
   await fc.assert(
@@ -44,7 +47,7 @@ test('nested values of any type', async () => {
 })
 
 test("every type of DuckDB's own test_all_types()", async () => {
-  // Of these the binary form of PostgreSQL holds no ends of ranges, and the lab says so.
+  // PostgreSQL's binary format cannot hold the range limits of these types, so the lab rejects them.
   const sql = `SELECT * EXCLUDE (date, timestamp, timestamp_s, timestamp_ms, timestamp_tz, date_array,
     timestamp_array, timestamptz_array) FROM test_all_types()`
   const columns = await wire.columns(sql)
@@ -71,7 +74,7 @@ test.each([
 })
 
 test.each(Object.entries(SCALARS))(
-  '%s: a binary parameter is the bytes of the value that its text is cast to',
+  '%s: a binary parameter has the same bytes as the value that its text casts to',
   async (type, value) => {
     await fc.assert(
       fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 30 }), async (values) => {

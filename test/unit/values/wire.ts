@@ -5,7 +5,7 @@ import type { Cell, DeclaredType, Rows } from '../../../src/model/outcome.js'
 import { columnsOf } from '../../../src/targets/duckdb/describe.js'
 import { readResult, rowsOf } from '../../../src/targets/duckdb/read-result.js'
 
-/** One column of a result: what DuckDB says in process, and what the lab's own encoders send. */
+/** One result column: DuckDB's in-process values, and the same values as the lab encodes them. */
 export interface WireColumn {
   readonly type: string
   readonly canonical: readonly Cell[]
@@ -13,7 +13,10 @@ export interface WireColumn {
   readonly binary: { readonly type: DeclaredType; readonly cells: readonly Cell[] }
 }
 
-/** A real DuckDB in this process, whose results are also encoded by the lab, an encoder that shares no decoder with us. */
+/**
+ * An in-process DuckDB whose results are also encoded by the lab, which shares no code with the
+ * decoders under test.
+ */
 export function useWire(): { columns: (sql: string) => Promise<readonly WireColumn[]> } {
   let instance: DuckDBInstance
   let connection: DuckDBConnection

@@ -13,7 +13,7 @@ import type { KnownCase } from '../../../../src/triage/accepted/load.js'
 import { tryPlan } from '../../../../src/trial/trial.js'
 import { accepted } from '../../triage/accepted.js'
 
-/** A DuckDB that divides as another one does. */
+/** Two DuckDBs that differ only in the integer_division setting. */
 async function sides() {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-changes-'))
   const open = (name: string, settings: Readonly<Record<string, string>>) =>
@@ -46,7 +46,7 @@ function planOf(...texts: readonly string[]): Plan {
   return { sessions: [{ name: 'a', node: 'any' }], steps, features: [] }
 }
 
-test('statements behind a change show their own changes, and those that differ only because of it are listed apart', async () => {
+test('finds changes that an earlier change masks, and lists mere consequences separately', async () => {
   const plan = planOf(
     'CREATE TABLE t AS SELECT 7 AS i',
     'DELETE FROM t WHERE i / 2 = 3', // The other side deletes the row.
@@ -67,7 +67,7 @@ test('statements behind a change show their own changes, and those that differ o
   })
 })
 
-test('a case is run without all that is accepted', async () => {
+test('removes all known differences from a case', async () => {
   const deletes = Array.from({ length: 3 }, (_, at) => `DELETE FROM t WHERE i / 2 = ${at}`)
   const plan = planOf('CREATE TABLE t AS SELECT 2 * i + 1 AS i FROM range(3) AS r(i)', ...deletes)
   const search = await searchOn(accepted('kind=affected-rows skeleton=any uses="/"'))

@@ -11,7 +11,7 @@ const CLOSED: Outcome = {
   detail: 'the connection was closed',
 }
 
-/** A pipeline of writes of which only the first ones are answered. */
+/** A pipeline of writes in which only the first few get a response. */
 function pipeline(length: number, outcomes: readonly Outcome[]): readonly ClientEvent[] {
   const writes = Array.from(
     { length },
@@ -35,7 +35,7 @@ function counted(events: readonly ClientEvent[]): readonly string[] {
   return counts.map(({ what, because, count }) => `${what}: ${count} ${because}`)
 }
 
-test('each statement of a pipeline counts, and each write without an answer has a reason', () => {
+test('counts every statement of a pipeline, and gives a reason for each unanswered write', () => {
   expect(counted(pipeline(5, [DONE, CLOSED]))).toEqual([
     'clients: 0 started',
     'clients: 5 statements',
@@ -45,7 +45,7 @@ test('each statement of a pipeline counts, and each write without an answer has 
   expect(counted(pipeline(2, []))).toContain('writes: 2 of unknown end (no answer)')
 })
 
-test('connections that are refused around faults do not count as those of a full endpoint', () => {
+test('counts connections that are refused during injected faults separately', () => {
   const times = { session: 'a', invokedNs: 0n, completedNs: 1n }
   const refused: ClientEvent = { kind: 'connection', ...times, outcome: CLOSED }
   const kill: ClientEvent = { kind: 'fault', ...times, action: 'kill', node: 'n1', outcome: DONE }

@@ -53,7 +53,7 @@ function read(rows: readonly (readonly [string, string])[]): readonly ClientEven
 
 const id = { workload: 'failover', seed: '1', index: 3 }
 
-test('says around each fault how long nobody could write, and joins the writes of a session', () => {
+test("reports the write outage around each fault, and merges each session's writes into spans", () => {
   const events = [
     note('f', 1, { kind: 'leader', node: 'n1' }),
     ...[1, 2, 3].flatMap((at) => write({ at })),
@@ -108,12 +108,12 @@ test('says around each fault how long nobody could write, and joins the writes o
   expect(faultsCaused(id, { at: 2, events: [...write({ at: 1 })] })).toBeUndefined()
 })
 
-test('without a write after the fault, nobody could write until the end', () => {
+test('the outage has no end if no write follows the fault', () => {
   const events = [...write({ at: 1 }), ...write({ at: 20 }), fault('kill', 50, 60)]
   expect(faultsCaused(id, { at: 0, events })).toMatchObject({ faults: [{ silence: { atMs: 20 } }] })
 })
 
-test('names acknowledged writes whose rows are as they were before', () => {
+test('reports acknowledged writes as lost if their rows still have an earlier value', () => {
   const clients = [
     ...write({ at: 1, row: ['1', null, '5'] }),
     ...write({ at: 2, row: ['2', null, '5'] }),
@@ -136,7 +136,7 @@ test('names acknowledged writes whose rows are as they were before', () => {
   expect(lostWrites([clients])).toBeUndefined()
 })
 
-test('names acknowledged transactions that are not among all commits', () => {
+test('reports acknowledged transactions that are missing from the commit order', () => {
   const transaction = (key: string, at: number) => [
     note('a', at, { kind: 'begin', attempt: 0 }),
     note('a', at, { kind: 'write', position: at, key, what: 'x' }),
@@ -149,7 +149,7 @@ test('names acknowledged transactions that are not among all commits', () => {
   expect(lostWrites([clients])).toEqual({ count: 1, first: lost, last: lost })
 })
 
-test('gives the reason of a fault that failed in full, as there is only one', () => {
+test('keeps the full error message of a failed fault action', () => {
   const message = 'both 10.0.0.1:5432 and 10.0.0.2:5432 lead'
   const outcome: Outcome = { kind: 'error', errorClass: 'other', message }
   const events = [{ ...fault('repair', 100, 110), outcome } as ClientEvent]

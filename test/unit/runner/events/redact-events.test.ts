@@ -144,11 +144,11 @@ function emitted(withholding: Redactor): readonly EventBody[] {
       skipped: [{ what: 'statement', because: `it refuses '${PLANTED}'`, count: 1 }],
     }),
     ...withholding.finding(told, evidence),
-    ...told, // Whoever forgets the digests still tells no value.
+    ...told, // Events that skip the digest step must not leak values either.
   ].map((event) => withholding.event(event))
 }
 
-test('no value that a case or an answer holds is in any file of a run, blobs included', () => {
+test('no file of a run contains a value from a case or result, even inside ge1: tokens', () => {
   const log = EventLog.open({ out, name: 'x', id: 'a', now: () => 0, mask: createMasker([]) })
   log.append(started)
   for (const event of emitted(new Redactor(new Uint8Array([1])))) log.append(event)
@@ -165,7 +165,7 @@ test('no value that a case or an answer holds is in any file of a run, blobs inc
   }
 })
 
-test('equal answers have equal digests whatever their order and spelling, others have others', () => {
+test('digests ignore row order and text format, and depend on the key', () => {
   const steps = (key: number) => {
     const closed = emitted(new Redactor(new Uint8Array([key]))).find(
       (event) => event.type === 'finding-closed',
@@ -181,14 +181,14 @@ test('equal answers have equal digests whatever their order and spelling, others
   expect(read?.text).toMatch(/^SELECT s, i FROM t WHERE s = \$1$/)
 })
 
-test('a finding keeps its cause, or each of its symptoms would count as one more', () => {
+test('a finding keeps its cause, so that its symptoms are not counted separately', () => {
   const events = emitted(new Redactor(new Uint8Array([1])))
   expect(events.find(({ type }) => type === 'finding-closed')).toMatchObject({
     cause: 'GE-00000001',
   })
 })
 
-test('a further sighting keeps no label of an ENUM', () => {
+test('a repeated finding does not leak ENUM labels', () => {
   const where = { type: 'finding-seen', id: 'GE-1', workload: 'a.sql', index: 0 } as const
   const seen = { ...where, shows: "ENUM('secret'): fewer rows", at: 'SELECT', answers: 'ab12' }
   expect(new Redactor(new Uint8Array(32)).event(seen)).toEqual(where)

@@ -10,7 +10,7 @@ const SILENT: Unknown = { kind: 'unknown', reason: 'timeout', detail: 'no answer
 const CLOSED: Unknown = { kind: 'unknown', reason: 'connection-lost', detail: 'it was closed' }
 const CUT: Unknown = { ...SILENT, detail: 'the time was over', isCut: true }
 
-/** Sessions that connect one after the other. Then each waits for the answer to a statement. */
+/** Returns the incidents for sessions that connect one at a time and then each send one statement. */
 function silenceAfter(answers: readonly Outcome[]): readonly string[] {
   return incidentsOf([
     ...answers.map((_, at): ClientEvent => {
@@ -25,7 +25,7 @@ function silenceAfter(answers: readonly Outcome[]): readonly string[] {
   ])
 }
 
-/** The incidents that are reported for groups of clients, one group after the other. */
+/** Returns the incidents that are reported for these client groups, recorded in order. */
 function incidentsOf(...groups: readonly (readonly ClientEvent[])[]): readonly string[] {
   const reported: EventBody[] = []
   const recorder = new WaitRecorder((event) => reported.push(event), 'subject')
@@ -52,7 +52,7 @@ test.each([
   expect(silenceAfter(answers)).toEqual(reported.map((detail) => `${where}${detail}`))
 })
 
-test('an endpoint that was full, and one of whose servers was away', () => {
+test('reports connections refused by a connection limit and by an unreachable node', () => {
   const full = { errorClass: 'other', sqlstate: '53300', message: 'too many clients' } as const
   const away = 'Nothing listens on 10.0.0.2:5432'
   const answers: readonly Outcome[] = [
@@ -71,7 +71,7 @@ test('an endpoint that was full, and one of whose servers was away', () => {
   ])
 })
 
-test('a few sessions before the storm do not hide that the storm was refused', () => {
+test('a refusal before the storm does not suppress the refusals during the storm', () => {
   const full: Outcome = { kind: 'error', errorClass: 'other', sqlstate: '53300', message: 'full' }
   const connections = (count: number) =>
     Array.from({ length: count }, (_, at): ClientEvent => {

@@ -32,12 +32,12 @@ const LEARNED: Guidance = {
   errors: ['binder'],
 }
 
-test('words are keywords, types and functions, and no names', () => {
+test('tracks keywords, types and functions, but not identifiers', () => {
   const sql = 'SELECT a.k AS x0, lower(s)::VARCHAR FROM t1 AS a WHERE "Sum"(1) > 2'
   expect([...wordsOf(sql)]).toEqual(['SELECT', 'AS', 'lower', 'VARCHAR', 'FROM', 'WHERE'])
 })
 
-test('what was written is read again', () => {
+test('a guidance file round-trips', () => {
   const path = join(folder, 'guidance.json')
   writeFileSync(path, printGuidance(LEARNED))
   expect(readGuidance(path)).toMatchObject(LEARNED)
@@ -49,19 +49,19 @@ test.each([
   ['{"goldeneye": "guidance 1",\n "weights" {"PIVOT": 3}}', /is no JSON \(line 2\)/],
   ['{"goldeneye": "guidance 1", "weigths": {}}', /guidance file: Unrecognized key: "weigths"/],
   ['{"goldeneye": "guidance 1", "weights": {"PIVOT": "often"}}', /weights.PIVOT/],
-])('%s is refused', (text, message) => {
+])('rejects %s', (text, message) => {
   const path = join(folder, 'broken.json')
   writeFileSync(path, text)
   expect(() => readGuidance(path)).toThrow(message)
 })
 
-test('a file that a person has edited may have comments and a last comma', () => {
+test('accepts comments and trailing commas', () => {
   const path = join(folder, 'edited.json')
   writeFileSync(path, '{"goldeneye": "guidance 1",\n // mine\n "weights": {"PIVOT": 3,},}')
   expect(readGuidance(path)).toMatchObject({ ...NO_GUIDANCE, weights: { PIVOT: 3 } })
 })
 
-test('a statement is wanted for new query plans, less for what fails, and as the user says', () => {
+test('scores rise with new query plans, fall with failures, and follow user weights', () => {
   const wanted = weighing(LEARNED)
   const usual = wanted('SELECT x')
   expect(wanted('SELECT ASOF')).toBeGreaterThan(usual)
@@ -71,7 +71,7 @@ test('a statement is wanted for new query plans, less for what fails, and as the
   expect(weighing(NO_GUIDANCE)('SELECT x')).toBe(1)
 })
 
-test('a guided workload gives the same plan again, and another one than without guidance', () => {
+test('a guided plan is deterministic and differs from the unguided plan', () => {
   const context = { supports: () => true, maxSteps: 80 }
   const guided = {
     ...context,
@@ -83,7 +83,7 @@ test('a guided workload gives the same plan again, and another one than without 
   expect(texts(guided).filter((sql) => /\bPIVOT\b/.test(sql))).toEqual([])
 })
 
-test('no view, macro or change has a word whose weight is 0', () => {
+test('a word with weight 0 appears in no view, macro or write', () => {
   const context = {
     supports: () => true,
     maxSteps: 80,
@@ -96,7 +96,7 @@ test('no view, macro or change has a word whose weight is 0', () => {
   expect(texts.filter((sql) => /\babs\(|\bASOF\b/.test(sql))).toEqual([])
 })
 
-test('a run learns which plans, features and errors it has reached, and names the rest', async () => {
+test('a run records the plans, features and errors that it reached, and lists what it missed', async () => {
   const learned = new Learned({ ...NO_GUIDANCE, weights: { SELECT: 2, select: 3, ln: 0 } })
   const { reference, honest, settings } = duckdbs
   const sides = learned.asking({ reference, subject: honest, profile: duckdb })
@@ -126,7 +126,7 @@ SELECT sqrt(a, a) FROM t;
   })
 })
 
-test('a query plan is known by its operators', () => {
+test('a query plan is identified by its operators', () => {
   const scan = { name: 'SEQ_SCAN', children: [], extra_info: { Table: 't' } }
   const join = { name: 'HASH_JOIN', children: [scan, scan], extra_info: { 'Join Type': 'LEFT' } }
   expect(operatorsOf(JSON.stringify([join]))).toBe('HASH_JOIN LEFT(SEQ_SCAN(),SEQ_SCAN())')

@@ -12,13 +12,13 @@ async function learn(types: StoredTypes, table: string, refused: RegExp): Promis
   return types.learn({ plan, stepIndex: 0, grammar }, isRefused)
 }
 
-test('a type that alone makes the table fail is not stored', async () => {
+test('learns that a type is unsupported if it alone makes the table fail', async () => {
   const types = new StoredTypes()
   expect(await learn(types, 'a INTEGER, b HUGEINT', /HUGEINT/)).toBe(true)
   expect(types.all.map(({ needs }) => needs)).toEqual([['stored:HUGEINT']])
 })
 
-test('nothing is learned while every table fails', async () => {
+test('learns nothing if every table fails', async () => {
   const types = new StoredTypes()
   await learn(types, 'a INTEGER, b HUGEINT', /HUGEINT/)
   expect(await learn(types, 'a INTEGER, b DATE, c VARCHAR', /./)).toBe(false)

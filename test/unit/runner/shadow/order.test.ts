@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Order, type Turn } from '../../../../src/traffic/shadow/order.js'
 
-/** A place for turns, which say what they have done. */
+/** Creates an Order whose turns record their names as they finish. */
 function newOrder(nowMs = () => performance.now()) {
   const done: string[] = []
   const order = new Order(nowMs)
@@ -24,24 +24,24 @@ function newLock() {
   return { released, release: () => release() }
 }
 
-test('each session keeps its order, and changes come one after the other', async () => {
+test('each session keeps its order, and writes run one at a time', async () => {
   const { order, add, done } = newOrder()
   for (const name of ['a1', 'b1', 'a2', 'b2']) add(name, { session: name.startsWith('a') ? 1 : 2 })
   await order.room(true)
   expect(done).toEqual(['a1', 'b1', 'a2', 'b2'])
 })
 
-test('what waits for a lock lets the transaction go on that holds it', async () => {
+test('a statement that waits for a lock lets the lock holder continue', async () => {
   const { order, add, done } = newOrder()
   const lock = newLock()
-  // Both were under way at once on today's server, and the commit was answered last.
+  // Both overlapped on the production server, and the commit finished last.
   add('update', { session: 1, sentAt: 1, answeredAt: 4 }, () => lock.released)
   add('commit', { session: 2, sentAt: 3, answeredAt: 5 }, lock.release)
   await order.room(true)
   expect(done.toSorted()).toEqual(['commit', 'update'])
 })
 
-test('a statement that stays blocked is passed by later ones', async () => {
+test('later statements overtake one that stays blocked', async () => {
   const { order, add, done } = newOrder()
   const lock = newLock()
   add('first', { session: 1, sentAt: 1, answeredAt: 2 }, () => lock.released)
@@ -50,7 +50,7 @@ test('a statement that stays blocked is passed by later ones', async () => {
   expect(done.toSorted()).toEqual(['first', 'second'])
 })
 
-test('a read does not pass an earlier change that waits behind a read', async () => {
+test('a read does not overtake an earlier write that is queued after another read', async () => {
   const { order, add, done } = newOrder(() => 0)
   const { released, release } = newLock()
   add('slow read', { onlyReads: true, sentAt: 1, answeredAt: 2 }, () => released)
@@ -61,7 +61,7 @@ test('a read does not pass an earlier change that waits behind a read', async ()
   expect(done).toEqual(['slow read', 'change', 'read'])
 })
 
-test('large requests fill the room as many do', async () => {
+test('large requests count toward the queue limit by their size', async () => {
   const { order, add, done } = newOrder()
   for (const name of ['a', 'b', 'c']) add(name, { bytes: 40 << 20 })
   await order.room()

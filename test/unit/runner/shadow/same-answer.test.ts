@@ -12,7 +12,7 @@ const notice = message('N', (writer) => writer.uint8(0))
 
 const answer = pack(described('a', 16_385, 23), row('1'), done, ready)
 
-test('numbers of tables, and notices, are no part of an answer', () => {
+test('ignores table OIDs and notices', () => {
   expect(isSameAnswer(answer, pack(notice, described('a', 99, 23), row('1'), done, ready))).toBe(
     true,
   )
@@ -25,12 +25,12 @@ test.each([
   ['another name', pack(described('b', 1, 23), row('1'), done, ready)],
   ['a row more', pack(described('a', 1, 23), row('1'), row('1'), done, ready)],
   ['nothing', Buffer.alloc(0)],
-])('%s is another answer', (_, other) => {
+])('detects a different response: %s', (_, other) => {
   expect(isSameAnswer(answer, other)).toBe(false)
   expect(isSameAnswer(other, answer)).toBe(false)
 })
 
-test('errors are the same by their SQLSTATE', () => {
+test('compares errors by SQLSTATE', () => {
   expect(isSameAnswer(pack(error('42P01'), ready), pack(error('42P01'), notice, ready))).toBe(true)
   expect(isSameAnswer(pack(error('42P01'), ready), pack(error('42703'), ready))).toBe(false)
   expect([answer, pack(error('42P01'), ready)].map(hasFailed)).toEqual([false, true])
@@ -40,6 +40,6 @@ test.each([
   ['57014', true],
   ['40P01', true],
   ['22012', false],
-])('%s comes from outside: %s', (sqlstate, does) => {
+])('%s is an external interruption: %s', (sqlstate, does) => {
   expect(isBrokenOff(pack(error(sqlstate), ready))).toBe(does)
 })

@@ -5,7 +5,7 @@ import { exchanges, pack } from '../../traffic/exchanges.js'
 
 const all = Object.values(exchanges)
 
-test('a connection is at rest after each answer, and not before', () => {
+test('a connection is idle after each complete response, and not before', () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom(...all)), (chosen) => {
       const talk = new Talk()
@@ -21,7 +21,7 @@ test('a connection is at rest after each answer, and not before', () => {
   )
 })
 
-test('it is the same where everything was sent before the first answer', () => {
+test('a pipelined connection is idle only after the last byte of its response', () => {
   for (const exchange of all) {
     const talk = new Talk()
     talk.client(pack(...exchange.map(([client]) => client)))

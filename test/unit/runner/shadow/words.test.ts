@@ -18,7 +18,7 @@ test.each([
   expect(withoutValues(sql)).toBe(form)
 })
 
-test('doubts belong to the tables that a statement changes', () => {
+test('marks only the tables that a statement writes as uncertain', () => {
   const doubts = new Doubts()
   doubts.add('lost', ['UPDATE public."Order" SET a = 1', 'SELECT * FROM item', 'COMMIT'])
   expect(doubts.about('SELECT * FROM "Order"')).toBe('lost')
@@ -27,7 +27,7 @@ test('doubts belong to the tables that a statement changes', () => {
   expect(doubts.about('SELECT * FROM item')).toBe('unknown')
 })
 
-test('only a clear change of speed is told', () => {
+test('reports only clear latency changes', () => {
   const speeds = new Speeds()
   for (let i = 0; i < 30; i += 1) {
     speeds.add(`SELECT ${i}`, 1000, 1900)
@@ -49,7 +49,7 @@ test.each([
   ['SELECT a FROM t FOR UPDATE', false],
   ['EXPLAIN ANALYZE DELETE FROM t', false],
   ['BEGIN; CALL refresh()', false],
-])('a copy that somebody else keeps up to date can take %s: %s', (sql, can) => {
+])('%s is safe for a read-only replica: %s', (sql, can) => {
   expect(changesNoTable({ texts: [sql] })).toBe(can)
 })
 
@@ -58,11 +58,11 @@ test.each([
   ["SELECT 'item'::regclass::oid", true],
   ['SHOW port', true],
   ['SELECT max(version), min(page) FROM item', false],
-])('%s asks a server about itself: %s', (sql, does) => {
+])('%s queries the server itself: %s', (sql, does) => {
   expect(isAboutServer(sql)).toBe(does)
 })
 
-test('a setting that is sent again and again is remembered once, in its last place', () => {
+test('a repeated setting is stored once, at its latest position', () => {
   const memory = new SessionMemory()
   const exchangeOf = (sql: string) =>
     ({ request: serialize.query(sql), texts: [sql] }) as unknown as Exchange
@@ -71,7 +71,7 @@ test('a setting that is sent again and again is remembered once, in its last pla
   expect(memory.all).toEqual([b.request, a.request])
 })
 
-test('of a request that is left out, the statements that it prepares by name remain', () => {
+test('a skipped request still prepares its named statements', () => {
   const parse = (name: string) => serialize.parse({ name, text: 'SELECT 1', types: [] })
   const rest = [serialize.bind({ statement: 'a' }), serialize.execute({}), serialize.sync()]
   const whole = Buffer.concat([parse('a'), ...rest])

@@ -49,13 +49,13 @@ test.each<[type: string, as: Projection, cell: string, left: string]>([
   ['INTEGER', 'presence', '7', '*'],
   ['INTEGER', 'text', 'not INTEGER: seven', 'seven'],
   ['INTEGER', 'text', 'not INTEGER (oid 25): bytes 00', 'bytes 00'],
-])('%s, %s: %j leaves %j', (type, as, cell, left) => {
+])('%s with projection %s: %j becomes %j', (type, as, cell, left) => {
   expect(project(cell, parseDuckType(type), as)).toBe(left)
   expect(project(left, parseDuckType(type), as)).toBe(left)
   expect(project(null, parseDuckType(type), as)).toBeNull()
 })
 
-test('a loss of one type leaves what stands beside it', () => {
+test('a loss for one type leaves the other fields of a struct unchanged', () => {
   const type = parseDuckType('STRUCT("a" TIMESTAMP, "b" TIMESTAMP_NS)')
   const lossy = { as: 'milliseconds', because: 'only milliseconds are sent' } as const
   const [loss, ...others] = lossesOf(type, new Map([['TIMESTAMP_NS', { oids: [1114], lossy }]]))
@@ -71,7 +71,7 @@ test.each([
   ['MAP(VARCHAR, UNION("a" INTEGER)[])', "a UNION's text has no tag"],
   ['VARIANT', "a VARIANT's text has no type"],
   ['UNION("a" VARIANT)', "a UNION's text has no tag, and a VARIANT's text has no type"],
-])('what the wire loses of %s', (type, sentence) => {
+])('describes what the protocol loses of %s', (type, sentence) => {
   expect(lostOnWire(parseDuckType(type))).toBe(sentence)
 })
 
@@ -82,27 +82,30 @@ test.each([
   [1700, -1, undefined],
   [1700, (50 << 16) + 2 + 4, undefined],
   [4242, -1, undefined],
-])('OID %i with modifier %i is like %s', (oid, modifier, name) => {
+])('OID %i with modifier %i maps to %s', (oid, modifier, name) => {
   expect(duckTypeOfOid(oid, modifier)?.name).toBe(name)
 })
 
-// FLOAT is left out: DuckDB prints some that are halfway between two texts with more digits.
+// FLOAT is excluded, because DuckDB prints extra digits for some values halfway between two texts.
 const PRINTED = Object.entries(SCALARS).filter(([type]) => type !== 'FLOAT')
 
-test.each(PRINTED)("%s: as text it is DuckDB's own, also inside of others", async (_, value) => {
-  await fc.assert(
-    fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 20 }), async (values) => {
-      const { columns, rows } = await reference.select(`
+test.each(PRINTED)(
+  "%s: the text projection matches DuckDB's cast, also when nested",
+  async (_, value) => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 20 }), async (values) => {
+        const { columns, rows } = await reference.select(`
         SELECT x, x::VARCHAR, y, y::VARCHAR
         FROM (SELECT v AS x, {'a b': [v, NULL], 'c': v} AS y
               FROM (VALUES ${values.map((sql) => `(${sql})`)}) AS t(v))`)
-      for (const at of [0, 2]) {
-        const { type } = columns[at] as (typeof columns)[number]
-        const duckType = parseDuckType(type.kind === 'duckdb' ? type.name : '')
-        const texts = rows.map((row) => project(row[at] ?? null, duckType, 'text'))
-        expect(texts).toEqual(rows.map((row) => row[at + 1]))
-      }
-    }),
-    { numRuns: 3 },
-  )
-})
+        for (const at of [0, 2]) {
+          const { type } = columns[at] as (typeof columns)[number]
+          const duckType = parseDuckType(type.kind === 'duckdb' ? type.name : '')
+          const texts = rows.map((row) => project(row[at] ?? null, duckType, 'text'))
+          expect(texts).toEqual(rows.map((row) => row[at + 1]))
+        }
+      }),
+      { numRuns: 3 },
+    )
+  },
+)

@@ -87,7 +87,7 @@ test.each([
   })
 })
 
-test('where a value stands inside of others is told', () => {
+test('reports the containers around the differing value', () => {
   expect(
     valueDifferenceOf('[{"a": [1]}]', '[{"a": [2]}]', parseDuckType('STRUCT(a INTEGER[])[]'))
       .inside,

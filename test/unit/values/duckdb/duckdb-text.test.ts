@@ -26,7 +26,7 @@ async function expectSameText(sql: string): Promise<number> {
 }
 
 test('every type of test_all_types()', async () => {
-  // The ends of TIMESTAMP WITH TIME ZONE are printed one millisecond late by DuckDB itself.
+  // DuckDB itself prints the range limits of TIMESTAMP WITH TIME ZONE one millisecond late.
   const sql = 'select * replace (NULL as timestamp_tz) from test_all_types()'
   expect(await expectSameText(sql)).toBeGreaterThan(150)
 })
@@ -48,7 +48,7 @@ const NASTY = fc.string({
   maxLength: 6,
 })
 
-test('strings and names inside of nested values', async () => {
+test('strings and names inside nested values', async () => {
   await fc.assert(
     fc.asyncProperty(NASTY, NASTY, async (text, other) => {
       const [a, b] = [quote(text), quote(other)]

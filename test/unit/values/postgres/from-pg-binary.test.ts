@@ -157,22 +157,22 @@ test.each([
   ['a geometry of thousands of millions of points', 'GEOMETRY', 17, '01 02000000 ffffffff'],
   ['a geometry of an unknown kind', 'GEOMETRY', 17, '01 63000000 00000000'],
   ['an empty geometry', 'GEOMETRY', 17, ''],
-])('%s is shown in hexadecimal and is no value', (_, type, oid, hex) => {
+])('%s is marked as invalid and shown in hexadecimal', (_, type, oid, hex) => {
   expect(read(type, oid, hex)).toBe(`not ${type} (oid ${oid}): bytes ${hex.replaceAll(' ', '')}`)
 })
 
-test('a geometry inside of ten thousand others is no value, and no crash', () => {
+test('a geometry nested 10,000 deep is invalid and does not crash', () => {
   const nested = `${'01 07000000 01000000'.repeat(10_000)}01 01000000`
   expect(read('GEOMETRY', 17, nested)).toMatch(/^not GEOMETRY/)
 })
 
-test('the bytes of a large cell are shown in part', () => {
+test('truncates the bytes shown for a large cell', () => {
   expect(read('INTEGER', 23, 'ab'.repeat(1000))).toBe(
     `not INTEGER (oid 23): bytes ${'ab'.repeat(256)}... (1000 in all)`,
   )
 })
 
-test('ten thousand brackets are no value, and no crash', () => {
+test('100,000 opening braces are invalid and do not crash', () => {
   const reader = columnReader(parseDuckType('INTEGER[]'), { kind: 'pg', oid: 1007, modifier: -1 })
   expect(reader('{'.repeat(100_000))).toMatch(/^not INTEGER\[\]: /)
 })
@@ -197,7 +197,7 @@ test.each([
   expect(wireCanonical(bytes(inBinary), binary(oid))).toBe(canonical)
 })
 
-test('without a reference: what is not known, and what cannot be read', () => {
+test('without a reference: an unknown OID gives undefined, and an invalid cell throws', () => {
   expect(wireCanonical('x', text(999999))).toBeUndefined()
   expect(wireCanonical(null, text(23))).toBeNull()
   expect(() => wireCanonical('00', binary(23))).toThrow('not a oid 23: "3030"')

@@ -78,22 +78,22 @@ test.each([
   ['STRUCT("a" INTEGER, "b" INTEGER)', "{'b': 1, 'b': 2}"],
   ['STRUCT("a" INTEGER)', "{'a': 1, 'b': 2}"],
   ['DOUBLE', '+Inf'],
-])('%s: %j is no value of it', (type, text) => {
+])('%s: rejects %j', (type, text) => {
   expect(textReader(parseDuckType(type))(text)).toBeUndefined()
 })
 
 const TEXT = { kind: 'pg', modifier: -1 } as const
 
-test('a text that does not decode is shown, and equals nothing', () => {
+test('marks an undecodable text so that it equals no value', () => {
   const read = columnReader(parseDuckType('BLOB'), { ...TEXT, oid: 17 })
   expect([read('raw'), read('\\x'), read(null)]).toEqual(['not BLOB: raw', '\\x', null])
 })
 
-test("a BLOB in a column of text is in DuckDB's spelling", () => {
+test("a BLOB in a text column uses DuckDB's format", () => {
   expect(columnReader(parseDuckType('BLOB'), { ...TEXT, oid: 25 })('\\xAAb')).toBe('\\xaa62')
 })
 
-test('what comes from a DuckDB in process is canonical already', () => {
+test('leaves in-process DuckDB values unchanged', () => {
   const read = columnReader(parseDuckType('INTEGER'), { kind: 'duckdb', name: 'INTEGER' })
   expect(read('anything')).toBe('anything')
 })
@@ -103,7 +103,7 @@ test.each([
   ['VARCHAR[]', 25, (big: string) => `['${big}']`],
   ['BLOB', 17, (big: string) => `\\x${'ab'.repeat(big.length)}`],
   ['BIGNUM', 1700, (big: string) => `0${'1'.repeat(big.length)}`],
-])('%s, oid %i: a text of megabytes is read, and no crash', (type, oid, make) => {
+])('%s, oid %i: reads megabytes of text without crashing', (type, oid, make) => {
   const read = columnReader(parseDuckType(type), { ...TEXT, oid })
   const cell = read(make('\\"'.repeat(5_000_000)))
   expect(cell?.length).toBeGreaterThan(9_000_000)
@@ -143,10 +143,10 @@ test.each([
   ['TIMESTAMP', `${'9'.repeat(400)}-01-01 00:00:00`],
   ['TIME', '12:34:56.'],
   ['BLOB', '\\xabc'],
-])('%s: %j is no value of it either', (type, text) => {
+])('%s: rejects the malformed text %j', (type, text) => {
   expect(textReader(parseDuckType(type))(text)).toBeUndefined()
 })
 
-test('braces without quotes belong to an element only in a placeholder', () => {
+test('an unquoted element may contain braces only as part of a placeholder', () => {
   expect(textReader(parseDuckType('VARCHAR[]'))('{${price}}')).toBeUndefined()
 })

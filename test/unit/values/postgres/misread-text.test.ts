@@ -8,7 +8,7 @@ const NUMERIC_8_2 = ((8 << 16) | 2) + 4
 
 const column = (oid: number, modifier = -1) => ({ kind: 'pg', oid, modifier }) as const
 
-/** The parser of node-postgres. Its declared types lack the OIDs of arrays. */
+/** node-postgres's parser for an OID. Its type declarations omit the array OIDs, hence the cast. */
 const nodePostgres = (oid: number) => types.getTypeParser(oid as 1114, 'text')
 
 /** What PostgreSQL itself writes. */
@@ -37,13 +37,13 @@ test.each([
   ['TIMESTAMP[]', 1115, ['{"2026-07-10 01:02:03",NULL}']],
   ['VARCHAR[]', 1009, ['{"null",a," b"}']],
   ['VARCHAR', 25, ['anything', '[1, 2]', '']],
-])('%s as PostgreSQL writes it is right', (name, oid, texts) => {
+])('accepts %s as PostgreSQL writes it', (name, oid, texts) => {
   const type = parseDuckType(name)
   const read = columnReader(type, column(oid))
   expect(texts.filter((text) => read(text)?.startsWith('not '))).toEqual([])
 })
 
-/** The last member is what node-postgres reads; undefined where another client is the one that misreads. */
+/** The last element is what node-postgres reads, or undefined if a different client misreads the text. */
 test.each([
   ['BOOLEAN', 16, 'true', 'psycopg without its C extension reads False', undefined],
   ['DOUBLE', 701, 'inf', 'node-postgres reads NaN', Number.NaN],
@@ -82,19 +82,19 @@ test.each([
   ],
   ['DOUBLE[]', 1022, '{1,inf}', 'node-postgres reads NaN', [1, Number.NaN]],
   ['STRUCT(a INTEGER)', 114, "{'a': 1}", 'JSON.parse refuses it', undefined],
-] as const)('%s: of %i %s, %s', (name, oid, text, reads, parsed) => {
+] as const)('%s with OID %i and text %s: %s', (name, oid, text, reads, parsed) => {
   expect(misreadCheck(parseDuckType(name), column(oid))?.(text)).toBe(reads)
   if (parsed !== undefined) expect(nodePostgres(oid)(text)).toEqual(parsed)
 })
 
-test('of an INTERVAL with the word months, node-postgres loses the days', () => {
+test('node-postgres drops the days of an INTERVAL that contains the word "month"', () => {
   const reads = misreadCheck(parseDuckType('INTERVAL'), column(1186))
   expect(reads?.('1 month 2 days')).toBe('node-postgres reads only the years and months')
   expect({ ...nodePostgres(1186)('1 month 2 days') }).toEqual({ months: 1 })
   expect(reads?.('14 months')).toBeUndefined()
 })
 
-test('a DECIMAL has all digits of the scale that its column declares', () => {
+test('a DECIMAL must have all the digits of its declared scale', () => {
   const type = parseDuckType('DECIMAL(8,2)')
   const read = columnReader(type, column(1700, NUMERIC_8_2))
   expect(read('1.50')).toBe('1.50')
