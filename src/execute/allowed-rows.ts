@@ -6,17 +6,23 @@ import type { Limits } from '../model/target.js'
 import { parametersOf } from '../sql/parameters.js'
 import type { DialectSession } from './dialect-session.js'
 
-/** Finds out what else would have been a right answer to a statement. `ask` sends further queries to the same session. */
+/**
+ * Finds the other results that would be correct for a statement. `ask` sends further queries in the
+ * same session.
+ */
 export type AllowedRowsFinder = (
   statement: Statement,
   answer: Outcome | undefined,
   ask: (sql: string) => Promise<Rows | undefined>,
 ) => Promise<AllowedRows | undefined>
 
-/** A query that takes longer is cancelled. What it would have shown is then not compared. */
+/** A helper query that takes longer is canceled, and the nondeterministic parts are then not compared. */
 const ASK_MAX_MS = 2000
 
-/** Asks directly after the statement, for the same data; not in a transaction, which a failed query would end. */
+/**
+ * Runs right after the statement, so that it sees the same data. It is skipped inside a
+ * transaction, which a failed query would abort.
+ */
 export async function findAllowedRows(
   step: Step,
   { outcomes }: Reply,

@@ -9,7 +9,10 @@ export interface StatementInFlight {
 
 export type TimedReply = Pick<StepRecord, 'invokedNs' | 'completedNs'> & Reply
 
-/** Milliseconds that a statement gets to reach the lock for which it waits. One that needs longer is still answered. */
+/**
+ * How long a statement gets to reach the lock that it will wait for. A slower statement still gets
+ * its response.
+ */
 const COMES_TO_WAIT_MS = 20
 
 export function waitersBehind({ steps }: Plan, index: number): readonly number[] {
@@ -26,7 +29,7 @@ function isWaiting(step: Step | undefined, busy: ReadonlySet<string | undefined>
   return step?.kind === 'statement' && step.statement.waits === true && !busy.has(step.session)
 }
 
-/** The statements of one execution that were sent ahead and are not answered yet. */
+/** Tracks the statements of one execution that were sent ahead and have no response yet. */
 export class BlockedWriters {
   private readonly sent = new Map<number, StatementInFlight>()
 
@@ -35,12 +38,12 @@ export class BlockedWriters {
     private readonly nowNs: () => bigint,
   ) {}
 
-  /** Sends the statements one after the other, so that they queue for the lock in this order. */
+  /** Sends the statements one after another, so that they queue for the lock in this order. */
   async start(indices: readonly number[]): Promise<void> {
     for (const index of indices) {
       const sent = { invokedNs: this.nowNs(), reply: this.send(index) }
-      // `answer` throws the error again. It is not called when an earlier step throws, and then nobody would handle
-      // this one.
+      // Avoid an unhandled rejection. `answer` rethrows the error, but it is not called if an
+      // earlier step throws.
       sent.reply.catch(() => undefined)
       this.sent.set(index, sent)
       await answeredOr(COMES_TO_WAIT_MS, sent.reply)

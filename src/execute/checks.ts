@@ -7,7 +7,10 @@ interface Sessions {
   get(name: string): DialectSession | undefined
 }
 
-/** Sends the checks of oracles after each step, at once to all sessions that are open and in no transaction. */
+/**
+ * Sends the oracles' checks after each step, concurrently across the sessions that are open and
+ * outside a transaction.
+ */
 export class Checks {
   readonly records: CheckRecord[] = []
   private readonly byStep: ReadonlyMap<number, readonly Check[]>

@@ -15,7 +15,7 @@ export type ClientPrograms = ReadonlyMap<string, Program>
 export interface ClientEnvironment {
   readonly programs: ClientPrograms
   readonly share: <T>(make: () => T) => T
-  /** Returns the errors of the endpoint as outcomes and does not throw them. */
+  /** Returns the endpoint's errors as outcomes instead of throwing them. */
   readonly send: (session: string, statement: Statement) => Promise<Reply>
   readonly reopen: (session: string) => Promise<void>
   /** Makes one attempt to open the session. `onConnected` is called when the endpoint is ready for it. */
@@ -31,7 +31,10 @@ export interface ClientEnvironment {
   readonly signal?: AbortSignal
 }
 
-/** Runs clients at once, each in its own session. When one fails, `events` still has what all did until then. */
+/**
+ * Runs clients concurrently, each in its own session. If one throws, `events` still holds
+ * everything recorded until then.
+ */
 export async function runClients(
   specs: readonly ClientSpec[],
   place: ClientEnvironment,
@@ -45,7 +48,7 @@ export async function runClients(
     progress: new WriteProgress(specs.length, place),
   }
   const running = started.map(({ session, client }) => new Running(session, around).run(client))
-  await Promise.allSettled(running) // So that no client still runs when the first failure is thrown.
+  await Promise.allSettled(running) // Let every client finish before the first failure is thrown.
   await Promise.all(running)
   return events
 }
@@ -65,7 +68,7 @@ interface Around {
   readonly place: ClientEnvironment
   readonly events: ClientEvent[]
   readonly progress: WriteProgress
-  /** Aborted when a client throws, because the others then have no reason to continue. */
+  /** Aborted when a client throws, to stop the others. */
   readonly failed: AbortController
 }
 
@@ -146,7 +149,7 @@ class Running {
     return reply
   }
 
-  /** Another node may lead afterwards. */
+  /** Also looks up the leader again, because it may have changed. */
   private async repair(): Promise<Reply> {
     const { faults, signal } = this.around.place
     const reply = await this.fault({ action: 'repair' }, () => faults.repair(signal))
@@ -196,7 +199,10 @@ class Running {
     return { outcomes: [outcome], status: outcome.kind === 'done' ? 'I' : undefined }
   }
 
-  /** After a fault of a node, the schedule of the faults decides how long to wait. */
+  /**
+   * Feeds the unresponsiveness detector. After a node fault it is bypassed, because the fault
+   * schedule decides how long to wait.
+   */
   private heard(outcome: Outcome | undefined, isLogin = false): void {
     const { silence, faults } = this.around.place
     silence?.see(faults.hasAnyOfNode ? undefined : outcome, isLogin)

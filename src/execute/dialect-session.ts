@@ -5,17 +5,26 @@ import { parametersOf } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 
-/** How the reference imitates the subject, so that both go on from the same state where they differ by design. */
+/**
+ * How the reference emulates the subject's intentional differences, so that both continue from the
+ * same state.
+ */
 export interface PostgresEmulation {
-  /** DuckDB continues a transaction after a compile error. Here every error fails it, as in PostgreSQL. */
+  /**
+   * Makes every error abort the transaction, as in PostgreSQL. DuckDB itself continues after a
+   * compile error.
+   */
   readonly everyErrorFailsTransaction?: boolean
-  /** PostgreSQL runs a batch as one implicit transaction; DuckDB commits each statement by itself. */
+  /** PostgreSQL runs a batch as one implicit transaction, while DuckDB commits each statement separately. */
   readonly batchesAreTransactions?: boolean
 }
 
 const FAIL_TRANSACTION = statement("SELECT error('this transaction has failed')")
 
-/** A session that behaves as the subject's profile says. Whoever opened the session closes it. */
+/**
+ * Wraps a session so that it behaves as the subject's profile says. The caller remains responsible
+ * for closing it.
+ */
 export class DialectSession {
   private status: TransactionStatus | undefined = 'I'
 
@@ -42,10 +51,13 @@ export class DialectSession {
     return send(one)
   }
 
-  /** Fails the transaction after an error from which it would continue. The answer stays that error. */
+  /**
+   * Aborts the transaction after an error that DuckDB would survive. The reply still has the
+   * original error.
+   */
   private async failed(reply: Reply, send: StatementSender): Promise<Reply> {
     const last = reply.outcomes.at(-1)
-    // The guard keeps a statement back from both sides, so the subject has seen no error.
+    // The guard withholds a statement from both sides, so the subject saw no error.
     const isSeen = last?.kind === 'error' && last.errorClass !== 'not-sent'
     if (reply.status !== 'T' || !isSeen) return reply
     const { status } = await send(FAIL_TRANSACTION)
@@ -55,7 +67,7 @@ export class DialectSession {
 
 type StatementSender = (statement: Statement) => Promise<Reply>
 
-/** `send` fails the transaction after an error where the subject does so; `plainly` does not. */
+/** `send` aborts the transaction after an error if the subject does. `plainly` never does. */
 interface StatementSenders {
   readonly send: StatementSender
   readonly plainly: StatementSender
@@ -77,7 +89,7 @@ async function sendEach(batch: Statement, send: StatementSender): Promise<Reply>
   return { outcomes, status }
 }
 
-/** Whether a statement's text holds several statements that are sent in one message or before one Sync. */
+/** Whether a text holds several statements that are sent in one message or before one Sync. */
 export function isBatch({ sql, params, delivery, wire }: Statement): boolean {
   if (wire?.describeOnly) return false
   const isOneMessage = delivery === 'simple' && params.length === 0
@@ -85,7 +97,10 @@ export function isBatch({ sql, params, delivery, wire }: Statement): boolean {
   return (isOneMessage || isOneSync) && splitStatements(sql).length > 1
 }
 
-/** Runs a batch as PostgreSQL does: in one implicit transaction, which a BEGIN in it makes an explicit one. */
+/**
+ * Runs a batch as PostgreSQL does: in one implicit transaction, which becomes explicit if the batch
+ * contains a BEGIN.
+ */
 async function sendAsOneTransaction(batch: Statement, { send, plainly }: StatementSenders) {
   const unparsed = batch.delivery === 'simple' ? await parseError(batch, plainly) : undefined
   if (unparsed) return unparsed
@@ -107,7 +122,7 @@ function statementsOf(batch: Statement): readonly Statement[] {
   }))
 }
 
-/** PostgreSQL parses the whole text first, and executes none of it where any statement has a syntax error. */
+/** PostgreSQL parses the whole text first, and executes none of it if any statement has a syntax error. */
 async function parseError(batch: Statement, send: StatementSender): Promise<Reply | undefined> {
   const reply = await send({ ...batch, wire: { describeOnly: true } })
   const [first] = reply.outcomes
@@ -148,7 +163,7 @@ class Batch {
     if (ENDS.has(kind)) this.block = 'none'
   }
 
-  /** Ends the implicit transaction. Where its COMMIT fails, the error replaces the answer of the last statement. */
+  /** Ends the implicit transaction. If its COMMIT fails, that error replaces the last statement's result. */
   async finish(): Promise<Reply> {
     const { outcomes } = this
     if (this.block !== 'implicit' || this.status === undefined)

@@ -3,19 +3,23 @@ import type { Reply, Unknown } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
 import { isRead, statementKind } from '../sql/statement-kind.js'
 
-/** Whether a statement of the plan lost the last connection: no cancel request, and no refused connection. */
+/**
+ * Whether the last record's lost connection can be blamed on a statement of the plan, rather than
+ * on a cancel request or a rejected connection.
+ */
 export function endsConnection({ steps }: Plan, records: readonly StepRecord[]): boolean {
   const last = records.at(-1)
   const unknown = last && lostIn(last)
   const step = last && steps[last.stepIndex]
   if (!unknown || step?.kind !== 'statement') return false
   if (step.statement.wire?.cancelAfterMs !== undefined) return false
-  // The error that has invalidated the database is reported by itself.
+  // The error that invalidated the database is reported separately.
   const isInvalidated = unknown.isInvalidated === true || records.some(hasInternalError)
   if (unknown.isSent === false && unknown.reason === 'crash' && isInvalidated) return false
   const before = records.slice(0, -1).findLast(({ session }) => session === last.session)
   if (before && steps[before.stepIndex]?.kind === 'cancel') return false
-  // The connection was closed between two statements: the statement before may have caused it, if it was answered.
+  // If the connection closed between two statements, the previous one may be the cause, provided
+  // that it was answered.
   const answer = before?.outcomes.at(-1)?.kind
   return unknown.isSent !== false || answer === 'rows' || answer === 'done' || answer === 'error'
 }
@@ -27,10 +31,13 @@ function hasInternalError({ outcomes }: StepRecord): boolean {
 export function lostIn({ outcomes }: Pick<StepRecord, 'outcomes'>): Unknown | undefined {
   const last = outcomes.at(-1)
   if (last?.kind !== 'unknown' || last.reason === 'timeout') return undefined
-  return last.isTooLarge ? undefined : last // goldeneye itself closed the connection when the answer was too large.
+  return last.isTooLarge ? undefined : last // goldeneye itself closes the connection on an oversized result.
 }
 
-/** Whether a query has lost its connection. After a protocol violation, the rest of its answer may still come. */
+/**
+ * Whether a read-only query lost its connection. A protocol violation counts too, because the rest
+ * of its response may still arrive.
+ */
 export function isLostRead(step: Step, reply: Reply): boolean {
   const lost = lostIn(reply)
   const isLost = lost
@@ -40,7 +47,7 @@ export function isLostRead(step: Step, reply: Reply): boolean {
   return isRead(step.statement.sql) && !/nextval/i.test(step.statement.sql)
 }
 
-/** Whether the connection was lost before a COMMIT was answered, so that nobody knows whether it was applied. */
+/** Whether the connection was lost before a COMMIT was answered, which leaves its outcome unknown. */
 export function isLostCommit(
   step: Step | undefined,
   { outcomes }: Pick<Reply, 'outcomes'>,

@@ -23,24 +23,24 @@ import { turnOf } from './turn.js'
 
 export interface Execution extends PostgresEmulation {
   readonly scope: Scope
-  /** When their signal is aborted, no further step is sent, and Interrupted is thrown. */
+  /** When `limits.signal` is aborted, no further step is sent and Interrupted is thrown. */
   readonly limits: Limits
   readonly nowNs: () => bigint
   readonly readState: boolean
-  /** Opens the sessions one after the other, so that a race between logins cannot change the results. */
+  /** Opens the sessions one at a time, so that a race between logins cannot change the results. */
   readonly opensInOrder?: boolean
   readonly watch?: ExecutionObserver
   readonly programs?: ClientPrograms
   readonly checks?: readonly Check[]
-  /** Only for the reference: finds out what else would have been a right answer. */
+  /** For the reference only: finds the other results that would have been correct. */
   readonly allowedRows?: AllowedRowsFinder
-  /** Called as soon as a connection is lost while the plan uses it, with the records up to there. */
+  /** Called as soon as the plan loses a connection, with the records so far. */
   readonly onLost?: (lost: LostConnection) => void
-  /** Called after each step. A server may answer it and end a moment later. */
+  /** Called after each step, because a server may respond and then exit a moment later. */
   readonly onStep?: (progress: PlanProgress) => void
-  /** Called where the limits' signal was aborted before a statement was answered. */
+  /** Called if `limits.signal` is aborted before a statement is answered. */
   readonly onCut?: (lost: LostConnection) => void
-  /** Called each time that clients which ran at once have ended, however that happened. */
+  /** Called whenever a group of concurrent clients ends, for any reason. */
   readonly onClients?: (group: ClientGroup) => void
 }
 
@@ -58,7 +58,7 @@ export interface ExecutionObserver {
   readonly before: (moment: ExecutionState) => void | Promise<void>
   /** Called for every statement that a client sends. */
   readonly sends?: () => void
-  /** Called in place of `clean` when every session is closed, to keep what the plan created. */
+  /** Called instead of `clean` after all sessions are closed, to keep what the plan created. */
   readonly keep?: (target: Target, scope: Scope) => Promise<void>
   /** Called once, however the execution ends. */
   readonly ended?: () => void
@@ -67,15 +67,15 @@ export interface ExecutionObserver {
 export interface ExecutionState {
   readonly target: Target
   readonly scope: Scope
-  /** The records so far. Their number is the index of the next step. */
+  /** The records so far. Their count is the index of the next step. */
   readonly records: readonly StepRecord[]
   readonly sessions: ReadonlyMap<string, Session>
 }
 
 /**
- * Executes a plan on one target and records the answers. It does not judge them. What the plan created is dropped
- * afterwards, even when the execution was cut short. Throws TargetLost when the target cannot be used any more, and
- * Interrupted.
+ * Executes a plan on one target and records the results without judging them. Everything that the
+ * plan created is dropped afterwards, even if the execution was cut short. Throws Interrupted, or
+ * TargetLost if the target becomes unusable.
  */
 export async function executePlan(
   plan: Plan,
@@ -145,8 +145,7 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
       records[stepIndex] = { ...record, isReopened: true }
       losses.isTold = false
     }
-    // As a real client would, the session continues with a new connection, to find out whether its commit was
-    // applied.
+    // Reconnect as a real client would, to find out whether the commit was applied.
     if (isLostCommit(step, reply)) await sessions.reopen(step.session, execution.limits)
     await checks.ask(stepIndex, sessions)
   }
@@ -161,7 +160,10 @@ export async function executeIn(sessions: OpenSessions, plan: Plan, execution: E
   }
 }
 
-/** What the server reports behind the last answer belongs to the statement that lost its connection, or else to the last one. */
+/**
+ * Attributes log reports that arrive after the last response to the statement that lost its
+ * connection, or else to the last statement.
+ */
 async function readLastReports(records: StepRecord[], { log }: Target): Promise<void> {
   if (records.length === 0) return
   const reports = (await log?.read(true)) ?? []
@@ -172,7 +174,7 @@ async function readLastReports(records: StepRecord[], { log }: Target): Promise<
     records[at] = { ...record, reports: [...(record.reports ?? []), ...reports] }
 }
 
-/** Called between steps: lets the watch observe, and stops where the user has asked for it. */
+/** Runs between steps: notifies the observer, and throws if the run was interrupted. */
 async function lookOn(
   records: readonly StepRecord[],
   open: OpenSessions,
@@ -213,13 +215,19 @@ function isCut({ outcomes }: Reply, { signal }: Limits): boolean {
 
 const NOTHING_SAID: Reply = { outcomes: [], status: undefined }
 
-/** A reduced plan may use a session that it has closed. Both sides then get this answer, and no target is asked. */
+/**
+ * A reduced plan may use a session that it has closed. Both sides then get this reply without
+ * contacting the target.
+ */
 const CLOSED: Reply = {
   outcomes: [{ kind: 'error', errorClass: 'other', message: 'the plan has closed this session' }],
   status: undefined,
 }
 
-/** Reports no lost connection after one that was not replaced, because it may be a consequence. */
+/**
+ * Reports lost connections. After one that was not replaced, later ones may be consequences and are
+ * not reported.
+ */
 class Losses {
   isTold = false
 
@@ -270,7 +278,7 @@ class ClientGroups {
         const reply = (await sessions.get(name)?.session.send(statement, limits)) ?? CLOSED
         if (connecting.has(name) || faults.hasAny) return reply
         const record = { stepIndex: 0, session: name, invokedNs, completedNs: nowNs(), ...reply }
-        // The client's earlier statements are in no plan.
+        // Report the statement alone, because the client's earlier statements are not part of any plan.
         losses.look({ plan: aloneIn(this.plan, name, statement), records: [record] })
         return reply
       },
@@ -292,7 +300,7 @@ class ClientGroups {
       await runClients(specs, environment, events)
     } finally {
       await faults.repair(limits.signal)
-      // Those on a node that failed have lost their connection.
+      // Sessions on a failed node have lost their connections.
       if (faults.hasAny) await sessions.reopenAll(limits)
       const ownLoad = meter.stop()
       this.events.push(events)

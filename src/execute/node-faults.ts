@@ -3,7 +3,7 @@ import { findUndo, type NodeAction, type NodeControl } from '../model/node-contr
 import type { Outcome, Reply, Rows } from '../model/outcome.js'
 import { failure } from './write-progress.js'
 
-/** How long the nodes of a cluster may take to start, to elect a leader and to catch up. */
+/** How long a cluster's nodes may take to start, elect a leader and catch up. */
 const HEALTHY_WITHIN_MS = 180_000
 /** How long an interrupted run waits for a repaired node before it warns about it. */
 const UP_WITHIN_MS = 5_000
@@ -16,9 +16,9 @@ const NODE_COLUMNS: Rows['columns'] = [
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
 
-/** The faults that the clients of one group cause, and what is left to undo. */
+/** Injects the faults that one group of clients requests, and tracks what must be undone. */
 export class NodeFaults {
-  /** Whether there was any, so that a lost connection is no news. */
+  /** Whether any fault was injected, so that lost connections are expected. */
   hasAny = false
   /** Whether a node was made to fail. Cutting connections does not count. */
   hasAnyOfNode = false
@@ -48,7 +48,7 @@ export class NodeFaults {
     const undone = this.toUndo.get(node) ?? new Set()
     this.toUndo.set(node, undone)
     undone.delete(action)
-    // Also where it fails: a part of it may have happened.
+    // Record the undo first, because a failed action may still have had a partial effect.
     const undo = findUndo(action)
     if (undo) undone.add(undo)
     const observer = await control.observe?.(action, node)
@@ -63,7 +63,7 @@ export class NodeFaults {
     }
   }
 
-  /** Undoes what is left, and waits for the cluster unless the run is interrupted. */
+  /** Undoes the remaining faults, then waits for a healthy cluster unless the run is interrupted. */
   async repair(signal?: AbortSignal): Promise<Outcome> {
     const { control, toUndo } = this
     if (!control || toUndo.size === 0) return DONE

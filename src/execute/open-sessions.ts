@@ -72,14 +72,17 @@ export class OpenSessions {
     await open?.session.close()
   }
 
-  /** Notes an answer, to know what a session would lose with its connection. */
+  /** Records a reply, to track the state that a session would lose with its connection. */
   answered(name: string, statement: Statement, reply: Reply): void {
     const state = this.states.get(name) ?? new SessionState()
     this.states.set(name, state)
     state.answered(statement, reply)
   }
 
-  /** Whether the new connection has taken the settings of the old one, which the other side still has. */
+  /**
+   * Reconnects a session and restores its settings, which the other side still has. Returns whether
+   * that succeeded.
+   */
   async reopen(name: string, limits: Limits): Promise<boolean> {
     const state = this.states.get(name)
     await this.close(name)
@@ -95,7 +98,10 @@ export class OpenSessions {
     await Promise.all([...this.open_.keys()].map((name) => this.reopen(name, limits)))
   }
 
-  /** Whether the session goes on as before with a new connection. It does not where it had more than settings, or the server is gone. */
+  /**
+   * Reconnects a session and returns whether it can continue as before. It cannot if it had state
+   * other than settings, or if the server is gone.
+   */
   async replace(name: string, limits: Limits): Promise<boolean> {
     if (this.states.get(name)?.isReplaceable === false) return false
     try {
@@ -126,13 +132,13 @@ export class OpenSessions {
 }
 
 const SETTINGS = /^(?:SET|RESET|USE)$/
-/** These end with the transaction. */
+/** Settings that end with the transaction. */
 const LOCAL = /^set\s+(?:local|transaction|constraints)\b/i
 
-/** The most settings that a new connection gets. A session with more is not replaced. */
+/** The maximum number of settings to restore. A session with more is not replaced. */
 const SETTINGS_MAX = 200
 
-/** What a session would lose with its connection, from the statements that it was sent. */
+/** Infers from a session's statements what state it would lose with its connection. */
 export class SessionState {
   private readonly done = new Map<string, Statement>()
   private isOpen = false
@@ -159,9 +165,9 @@ export class SessionState {
 
   private set(text: string, statement: Statement, { outcomes }: Reply): void {
     if (LOCAL.test(text) || !outcomes.every(isSuccess)) return
-    // A rollback may take the setting back.
+    // A rollback may undo the setting.
     if (this.isOpen || this.done.size >= SETTINGS_MAX) this.hasMore = true
-    // A function or subquery may give another value the second time.
+    // A function or subquery may return a different value the second time.
     if (text.includes('(')) this.hasMore = true
     this.done.delete(text)
     this.done.set(text, { ...statement, sql: text })

@@ -1,12 +1,12 @@
 import type { OwnLoad } from '../model/client.js'
 
 const INTERVAL_MS = 10
-/** A timer may be this late on any machine. */
+/** A timer can be this late on any machine, so shorter delays are not recorded as pauses. */
 const USUAL_MS = 2
-/** Asking for the memory takes time itself, so it is not done each time. */
+/** Memory is sampled only every so many ticks, because reading it takes time. */
 const LOOKS_EVERY = 20
 
-/** Measures how busy this process is. Whoever starts it has to call `stop`. */
+/** Measures how busy this process is. The caller must call `stop`. */
 export class OwnLoadMeter {
   private readonly pauses: OwnLoad['pauses'][number][] = []
   private memoryBytesMax = 0

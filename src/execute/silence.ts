@@ -2,9 +2,12 @@ import type { Outcome } from '../model/outcome.js'
 
 const SILENT_NS_MAX = 30_000_000_000n
 
-/** Tells when clients give up on an endpoint. On a frozen one, each of their many attempts would wait for its time limit. */
+/**
+ * Decides when clients give up on an unresponsive endpoint. Otherwise each of their many attempts
+ * would wait for a full timeout.
+ */
 export class Silence {
-  /** Set once a login has failed after nobody got an answer for a long time. */
+  /** Set once a login fails after a long time without any response. */
   isTooLong = false
   private answeredNs: bigint | undefined
 

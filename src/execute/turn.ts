@@ -1,6 +1,9 @@
 import { type Plan, statementsOf } from '../model/plan.js'
 
-/** The node for a plan where each has its own tables: the one that it names, else by the length of its texts. */
+/**
+ * Picks a plan's node for endpoints whose nodes have separate tables: the node that it names, or
+ * else a number derived from the length of its SQL.
+ */
 export function turnOf(plan: Plan): number {
   const node = plan.sessions[0]?.node
   if (typeof node === 'number') return node

@@ -4,7 +4,10 @@ import type { Limits, Scope, Target } from '../model/target.js'
 import { type Execution, executeIn } from './execute.js'
 import { OpenSessions } from './open-sessions.js'
 
-/** A long plan in windows. Only sessions, with their transactions and settings, last from one to the next. */
+/**
+ * Executes a long plan one window at a time. Only the sessions, with their transactions and
+ * settings, carry over between windows.
+ */
 export class WindowExecution {
   private readonly sessions: OpenSessions
 
@@ -15,7 +18,7 @@ export class WindowExecution {
     this.sessions = new OpenSessions(target, [], scope)
   }
 
-  /** Makes the place of the plan. Throws TargetLost. */
+  /** Prepares the plan's scope on the target. Throws TargetLost. */
   static async open(target: Target, scope: Scope): Promise<WindowExecution> {
     await target.reset(scope)
     return new WindowExecution(target, scope)
@@ -28,7 +31,7 @@ export class WindowExecution {
     return records
   }
 
-  /** Replaces the connection of a session, which ends its transaction. */
+  /** Replaces a session's connection, which ends its transaction. */
   async reopen(session: string, limits: Limits): Promise<void> {
     await this.sessions.reopen(session, limits)
   }

@@ -2,7 +2,7 @@ import { DecisiveStatements } from '../model/decisive-statements.js'
 import { isSuccess, type Outcome, type Reply } from '../model/outcome.js'
 import type { Statement } from '../model/statement.js'
 
-/** A client that waits until others have written. */
+/** A client that waits for other clients' writes. */
 interface Waiting {
   readonly writes: 'sent' | 'acknowledged'
   left: number
@@ -11,18 +11,27 @@ interface Waiting {
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
 
-/** How long a cluster may take to elect a leader and to let clients write again. */
+/** How long a cluster may take to elect a leader and accept writes again. */
 const WRITES_WITHIN_MS = 120_000
 
-/** After this number of answers for each client since the last acknowledged write, the endpoint may take none. A commit to a lake has fifty. */
+/**
+ * After this many responses per client without an acknowledged write, assume that the endpoint
+ * accepts no writes. One DuckLake commit takes about fifty.
+ */
 const ANSWERS_IN_VAIN_MAX = 200
 
-/** How long an endpoint whose nodes are all up may refuse every write: it may still hold the locks of a connection that was cut. */
+/**
+ * How long an endpoint with all nodes up may reject every write. It may still hold the locks of a
+ * connection that was cut.
+ */
 const REFUSING_NS_MAX = 30_000_000_000n
 
-/** Counts the writes of clients that run at once, for those that wait for them. */
+/** Counts the writes of concurrent clients, and wakes the clients that wait for them. */
 export class WriteProgress {
-  /** The sessions that wait for an answer: to a write, or to a read that a paused node would keep for long. */
+  /**
+   * The sessions that are waiting for a response, to a write or to a read that a paused node would
+   * hold up.
+   */
   readonly asking = new Set<string>()
   private readonly writing = new Set<string>()
   private readonly decisive = new DecisiveStatements()
@@ -35,7 +44,10 @@ export class WriteProgress {
     private readonly around: { nowNs: () => bigint; faults: { hasAnyOfNode: boolean } },
   ) {}
 
-  /** Resolves with an error where the other clients end before, cannot write at all, or write nothing for too long. */
+  /**
+   * Waits for `count` writes. Resolves with an error if the other clients end first, cannot write
+   * at all, or take too long.
+   */
   until({ writes, count }: { readonly writes: Waiting['writes']; readonly count: number }) {
     return new Promise<Outcome>((resolve) => {
       const end = (outcome: Outcome) => {

@@ -16,7 +16,7 @@ import { splitStatements } from '../sql/split.js'
 import type { Search } from './search.js'
 import { sweep } from './sweep.js'
 
-/** Tries each simpler way of sending on all statements at once, then on as many as possible. */
+/** Tries each protocol mode simplification on all statements together, then on as many as possible. */
 export async function simplifyDelivery(search: Search): Promise<void> {
   await simplifyNodes(search)
   for (const { change } of PLAINER) {
@@ -31,8 +31,9 @@ export async function simplifyDelivery(search: Search): Promise<void> {
 }
 
 /**
- * Tries `SELECT 0` in place of a simple query that stands between two statements with another delivery. A server may close a prepared
- * statement at any simple query. Then its text does not matter, and the smallest case must not blame it.
+ * Tries `SELECT 0` in place of a simple query between two statements that use other protocol modes.
+ * A server may close a prepared statement on any simple query. The query's text is then irrelevant,
+ * and the reduced case must not suggest otherwise.
  */
 export async function simplifyBetween(search: Search): Promise<void> {
   for (let index = 1; index < search.plan.steps.length - 1; index += 1) {
@@ -100,7 +101,7 @@ function changedBy({ sessions, steps }: Plan, change: Change): readonly number[]
     const { statement } = step
     const session = sessions.find(({ name }) => name === step.session)
     const plainer = change(statement, session)
-    // The change alters the SQL, but not the statement's separate PostgreSQL text, so the two would no longer match.
+    // The change alters the SQL but not the statement's PostgreSQL variant, so the two would no longer match.
     if (statement.postgres !== undefined && plainer.sql !== statement.sql) return []
     return JSON.stringify(plainer) === JSON.stringify(statement) ? [] : [index]
   })
@@ -122,7 +123,7 @@ function asExtended(statement: Statement): Statement {
   return delivered(statement, 'extended')
 }
 
-/** Changes how a statement is sent, and keeps the wire options that make sense there. */
+/** Changes a statement's protocol mode, keeping the wire options that apply to the new mode. */
 function delivered(statement: Statement, delivery: Delivery): Statement {
   const { sync, cancelAfterMs, ...extended } = statement.wire ?? {}
   const { results, parameters } = extended
@@ -137,7 +138,10 @@ function delivered(statement: Statement, delivery: Delivery): Statement {
   )
 }
 
-/** Removes the text for PostgreSQL, because only a statement with one text can be shortened. It stays where a driver sends it. */
+/**
+ * Removes the PostgreSQL variant, because only a statement with a single text can be shortened.
+ * Keeps it if the session emulates a driver.
+ */
 function inOneDialect(statement: Statement, session?: SessionSpec): Statement {
   const { postgres: _, ...one } = statement
   return session?.driver ? statement : one
@@ -164,7 +168,10 @@ function withWire({ wire: _, ...statement }: Statement, wire: WireForm): Stateme
   return parts.length === 0 ? statement : { ...statement, wire: Object.fromEntries(parts) }
 }
 
-/** The statement as a simple query with literals, which every endpoint supports; unchanged if that is impossible. */
+/**
+ * Converts a statement to a simple query with literals, which every endpoint supports. Returns it
+ * unchanged if that is impossible.
+ */
 export function inPlainestWay(statement: Statement): Statement {
   const { params, postgres, wire } = statement
   const isOther =
@@ -172,7 +179,7 @@ export function inPlainestWay(statement: Statement): Statement {
   return isOther ? statement : delivered(inWords(statement), 'simple')
 }
 
-/** One step for each statement of a text. */
+/** Splits a step into one simple query per statement. */
 export function asSimpleQueries(step: Step): readonly Step[] {
   if (step.kind !== 'statement') return []
   const simple = inPlainestWay(step.statement)

@@ -20,15 +20,21 @@ import { withText } from './with-text.js'
 
 export interface Reduction {
   readonly case: Case
-  /** Candidates whose result was needed and that had to be executed for it. */
+  /** The number of candidates that were executed and whose result was needed. */
   readonly executions: number
-  /** Candidates whose result was known from an earlier, interrupted reduction. */
+  /** The number of candidates whose result came from an earlier, interrupted reduction. */
   readonly recalled: number
-  /** All candidates that were executed, including those whose result was not needed in the end. */
+  /** The number of executed candidates, including speculative ones whose result was not needed. */
   readonly runs: number
-  /** Whether no single step, row, item or clause can be removed; false if the budget ended before that was proven. */
+  /**
+   * Whether no single step, row, item or clause can be removed. False if the budget ran out before
+   * that was proven.
+   */
   readonly minimal: boolean
-  /** Each single removal of the last round, and what happened without that part. Empty if not minimal. */
+  /**
+   * Each removal tried in the last round, and what happened without that part. Empty if the case is
+   * not minimal.
+   */
   readonly mattered: readonly FailedRemoval[]
 }
 
@@ -46,11 +52,11 @@ interface PhaseOptions extends ReduceOptions {
 
 interface Phase {
   readonly run: (search: Search, options: PhaseOptions) => Promise<void>
-  /** It changes the text of statements, not only the list of steps. */
+  /** The phase changes statements, not just the list of steps. */
   readonly isInside?: true
 }
 
-/** The phases in their order. They are repeated until none of them makes the case smaller. */
+/** The phases in order. They repeat until none of them makes the case smaller. */
 const PHASES: readonly Phase[] = [
   { run: (search, { hasOlderJournal, isCut }) => reduceEnds(search, hasOlderJournal, isCut) },
   { run: reduceSessions },
@@ -66,7 +72,10 @@ const PHASES: readonly Phase[] = [
   ),
 ]
 
-/** `stillFails` says whether a candidate shows the same finding. What is accepted depends only on the case. */
+/**
+ * Reduces a case. `stillFails` says whether a candidate reproduces the same finding. The result
+ * depends only on the case.
+ */
 export async function reduceCase(
   original: Case,
   stillFails: StillFails,
@@ -94,7 +103,10 @@ async function reduceAll(search: Search, options: ReduceOptions): Promise<void> 
   }
 }
 
-/** Tries every single removal, also those that no phase has tried. If none still fails often enough, the case is minimal. */
+/**
+ * Tries every single removal, including those that no phase tried. If none still fails often
+ * enough, the case is minimal.
+ */
 async function removeOne(search: Search, options: ReduceOptions): Promise<void> {
   const { case: before } = search
   while ((await search.first(plansOf(lastAttempts(before.plan, options)))) !== undefined) {
@@ -122,7 +134,10 @@ function whatMattered(search: Search, options: ReduceOptions): readonly FailedRe
   return [...failed.values()]
 }
 
-/** Most tables of a batch that creates thirty are not needed. */
+/**
+ * Removes statements from multi-statement queries. A query that creates thirty tables rarely needs
+ * them all.
+ */
 async function fewerStatements(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { plan } = search

@@ -6,7 +6,10 @@ import { insideRemovals } from './inside/inside.js'
 
 const TEXT_SHOWN_MAX = 100
 
-/** Single removals, two sessions merged into one, and each simpler way of sending. */
+/**
+ * Yields the candidates that prove minimality: each single removal, each merge of two sessions, and
+ * each simpler protocol mode.
+ */
 export function* lastAttempts(
   plan: Plan,
   { grammar, onlySteps }: { readonly grammar?: Grammar; onlySteps?: boolean },
@@ -20,7 +23,7 @@ export function* lastAttempts(
 
 function* insideOf(plan: Plan, grammar: Grammar | undefined) {
   for (const { what, plan: shorter } of insideRemovals(plan, grammar)) {
-    // A colon follows in the report.
+    // Quote a part that ends with a colon, because the report adds another one.
     yield { what: `without ${what.endsWith(':') ? `"${what}"` : what}`, plan: shorter }
   }
 }

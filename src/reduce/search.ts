@@ -7,26 +7,32 @@ import type { Grammar } from '../sql/peg/grammar.js'
 import { tidy } from './tidy.js'
 
 export interface ReduceOptions {
-  /** The most candidates that are executed. Candidates with a result in `known` do not count. */
+  /** The maximum number of candidates to execute. Candidates with a result in `known` do not count. */
   readonly maxExecutions: number
-  /** Called before every execution; true after a deadline or an interrupt. */
+  /** Called before every execution. Returns true after a deadline or an interrupt. */
   readonly shouldStop: () => boolean
-  /** Called before a candidate is run: whether it can show the finding at all. If missing, every candidate may. */
+  /**
+   * Filters out candidates that cannot reproduce the finding, without running them. By default, all
+   * are run.
+   */
   readonly mayFail?: (smaller: Plan) => boolean
-  /** Where the original shows its finding every time. */
+  /** The original case's mismatch. Set only if it reproduces every time. */
   readonly mismatch?: Pick<Mismatch, 'stepIndex' | 'summary'>
-  /** The number of candidates that run in parallel; the default is 1. It changes the duration, not the result. */
+  /** How many candidates run in parallel, 1 by default. This affects the duration but not the result. */
   readonly workers?: number
   /** Results of an earlier, interrupted reduction of the same case, by candidate key. */
   readonly known?: ReadonlyMap<string, CandidateResult>
   readonly remember?: (key: string, answer: CandidateResult) => void
-  /** DuckDB's grammar, to reduce statements by their syntax tree. Without it only single tokens are removed. */
+  /**
+   * DuckDB's grammar, for reducing statements by their syntax tree. Without it, only single tokens
+   * are removed.
+   */
   readonly grammar?: Grammar
-  /** Called after every candidate that was accepted or rejected. */
+  /** Called after each candidate is accepted or rejected. */
   readonly onProgress?: (search: Search) => void
-  /** The finding does not show every time, so candidates are run again in every round. */
+  /** The finding does not reproduce every time, so candidates are rerun in every round. */
   readonly isFlaky?: boolean
-  /** Only removes whole steps, and leaves the text of statements as it is. */
+  /** Remove only whole steps, and leave the statements unchanged. */
   readonly onlySteps?: boolean
   /** Called after each phase that made the case smaller. If it returns false, the phase is undone. */
   readonly isSound?: (smaller: Case) => Promise<boolean>
@@ -36,22 +42,28 @@ interface Candidate {
   readonly position: number
   readonly key: string
   readonly case: Case
-  /** It is not run, because the budget is spent. */
+  /** The candidate is not run, because the budget is spent. */
   readonly isOverBudget?: boolean
 }
 
-/** Candidates run in parallel but are judged in their order, so any number of workers gives the same result. */
+/**
+ * Runs candidates in parallel but judges them in order, so the result does not depend on the number
+ * of workers.
+ */
 export class Search {
-  /** Candidates whose result was needed and not known: as many as one worker would have to run. */
+  /**
+   * The number of candidates whose result was needed and not already known. A single worker would
+   * run exactly these.
+   */
   executions = 0
   recalled = 0
-  /** Set when a candidate was not tried because the budget was spent. The result may then not be minimal. */
+  /** Set if a candidate was skipped because the budget was spent. The result may then not be minimal. */
   isStopped = false
-  /** All candidates that were run, including those whose result was not needed. */
+  /** The number of executed candidates, including speculative ones whose result was not needed. */
   runs = 0
   private readonly known: ReadonlyMap<string, CandidateResult>
   private readonly results: Map<string, CandidateResult | { readonly error: unknown }>
-  /** The keys of the current case and of all earlier ones, so that none of them is accepted again. */
+  /** The keys of the current case and all earlier ones, so that none is accepted twice. */
   private readonly passed = new Set<string>()
   private readonly charged = new Set<string>()
   /** The prefix of all candidate keys in this round. */
@@ -75,7 +87,10 @@ export class Search {
     return this.current.plan
   }
 
-  /** Makes the first that still fails the current case, and returns its position. Candidates are read ahead. */
+  /**
+   * Makes the first candidate that still fails the current case, and returns its position. Later
+   * candidates may be run speculatively.
+   */
   async first(candidates: Iterable<Plan>): Promise<number | undefined> {
     const { workers = 1 } = this.options
     const batch: Candidate[] = []
@@ -97,8 +112,8 @@ export class Search {
   }
 
   /**
-   * Whether the journal was begun by an older release, which did not try these first. They are left out then, or its answers would
-   * be for other candidates.
+   * Whether the journal was started by an older release that did not try these candidates first. If
+   * so, they must be skipped, or the search would diverge from the journal's results.
    */
   beganWithout(lists: readonly Plan['steps'][]): boolean {
     const [first] = this.known.keys()
@@ -112,7 +127,10 @@ export class Search {
     return tidied && this.answerOf(this.round + candidateKey(tidied))
   }
 
-  /** Candidates that did not fail before are run again: a flaky finding may not have shown the first time. */
+  /**
+   * Starts a round in which rejected candidates run again, since a flaky finding may not have
+   * reproduced the first time.
+   */
   beginRound(name: string): void {
     this.round = `${name} `
   }
@@ -149,7 +167,8 @@ export class Search {
       const asked = { position, key: this.round + key, case: { ...this.current, plan } }
       if (this.answerOf(asked.key)?.fails === false && this.charged.has(asked.key)) continue
       if (this.costs(asked.key) && this.isSpent(waiting)) {
-        // Only counts when its turn comes: if an earlier candidate succeeds, this one is not needed.
+        // This stops the search only if it is reached. If an earlier candidate is accepted, this
+        // one is not needed.
         yield { ...asked, isOverBudget: true }
         return
       }
@@ -157,7 +176,7 @@ export class Search {
     }
   }
 
-  /** The tidied plan with its key; undefined if it need not run, because it cannot fail or was accepted before. */
+  /** Returns the tidied plan with its key, or undefined if it cannot fail or was accepted before. */
   private candidateOf(plan: Plan): { readonly plan: Plan; readonly key: string } | undefined {
     const tidied = tidy(plan)
     if (!tidied || tidied.steps.length === 0 || this.options.mayFail?.(tidied) === false) return
@@ -197,14 +216,20 @@ export class Search {
 
 export interface CandidateResult {
   readonly fails: boolean
-  /** In a few words such as `both sides agree`. Only set if the candidate does not fail. */
+  /** What happened instead, such as `both sides agree`. Set only if the candidate does not fail. */
   readonly instead?: string
 }
 
-/** `worker` counts from 0 and says which worker runs the candidate; a worker runs one at a time. */
+/**
+ * `worker` is the zero-based index of the worker that runs the candidate. Each worker runs one
+ * candidate at a time.
+ */
 export type StillFails = (candidate: Case, worker: number) => Promise<CandidateResult>
 
-/** A hash of what a plan executes, the same in every process. Plans with the same key are the same candidate. */
+/**
+ * Hashes what a plan executes, consistently across processes. Plans with the same key are the same
+ * candidate.
+ */
 export function candidateKey({ sessions, steps }: Plan): string {
   return shortHash(JSON.stringify([sessions, steps]), 32)
 }

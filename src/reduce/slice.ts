@@ -7,7 +7,7 @@ import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { withSql } from './with-text.js'
 
-/** What the lexer finds in a step. No parser is used, so this works for the statements of any engine. */
+/** What the lexer finds in a step. No parser is needed, so this works for any SQL dialect. */
 interface Reading {
   readonly step: Step
   readonly kind: string
@@ -18,7 +18,10 @@ interface Reading {
 const TRANSACTION_KINDS = new Set(['BEGIN', 'COMMIT', 'ROLLBACK', 'SAVEPOINT'])
 const SURROUNDING_KINDS = new Set(['ATTACH', 'USE', 'SET', 'CREATE SCHEMA'])
 
-/** Guesses on which steps the last one depends, the smallest first. A right guess saves most of a sweep. */
+/**
+ * Yields guesses at the steps that the last one depends on, smallest first. A correct guess saves
+ * most of a sweep.
+ */
 export function* dependencySlices(
   steps: readonly Step[],
   { keepsQueries = false } = {},
@@ -48,16 +51,17 @@ export function* dependencySlices(
   }
 }
 
-/** The smallest of these guesses; undefined where the last step uses nothing that another one creates. */
+/** Returns the smallest guess, or undefined if the last step uses nothing that another step creates. */
 export function smallestSlice(steps: readonly Step[]): readonly Step[] | undefined {
   const [smallest] = dependencySlices(steps)
   return smallest && smallest.length > 1 ? smallest : undefined
 }
 
 /**
- * Like `dependencySlices`, but inside of batches, for a case in which one step creates several objects. A DuckLake catalog has
- * thirty tables and each commit writes to many, so no whole step is without the one in question. `about` names that one; by default
- * the last step does.
+ * Like `dependencySlices`, but also removes statements within multi-statement steps, for cases in
+ * which one step creates several objects. A DuckLake catalog has thirty tables and each commit
+ * writes to many of them, so no whole step can be dropped. `about` is a text that names the
+ * relevant objects. By default they come from the last step.
  */
 export function* statementSlices(
   steps: readonly Step[],
@@ -89,7 +93,10 @@ function statementsIn(step: Step): readonly Step[] {
   return textsIn(step.statement.sql).map((text) => ({ ...step, statement: statement(text) }))
 }
 
-/** The text for PostgreSQL loses the same statements. With another number of them, the sides would no longer do the same. */
+/**
+ * Removes the same statements from the PostgreSQL variant. If that has a different number of
+ * statements, the step is kept whole, so that both sides still do the same.
+ */
 function withOnly(kept: ReadonlySet<Reading>, step: Step, batch: readonly Reading[]): Step[] {
   const isKept = batch.map((one) => kept.has(one))
   if (!isKept.includes(false)) return [step]
@@ -122,7 +129,10 @@ const textsIn = (sql: string) => splitStatements(sql).map(({ text }) => text)
 const isSelect = ({ kind }: Reading) => kind === 'SELECT'
 const textOf = ({ step }: Reading) => (step.kind === 'statement' ? step.statement.sql : '')
 
-/** What a guess has: queries, which seldom change what a later statement answers, and transaction control. */
+/**
+ * Whether each guess keeps queries (which rarely affect later results) and transaction control
+ * statements.
+ */
 const GUESSES = [
   [false, false],
   [true, false],
@@ -133,7 +143,10 @@ function isQuery({ kind, step }: Reading, last: Reading): boolean {
   return kind === 'SELECT' && !isSameStatement(step, last.step)
 }
 
-/** Whether two steps send the same statement in different ways, to compare the answers. */
+/**
+ * Whether two steps send the same statement in different protocol modes, so that their results can
+ * be compared.
+ */
 function isSameStatement(one: Step, other: Step): boolean {
   const [left, right] = [one, other].map((step) =>
     step.kind === 'statement' ? step.statement.same : undefined,
@@ -146,7 +159,10 @@ function isTransaction({ kind, step }: Reading): boolean {
   return step.kind !== 'statement' || TRANSACTION_KINDS.has(kind)
 }
 
-/** If the last step uses none, as a COMMIT does, those that its session used last. */
+/**
+ * Returns the created objects that the last step uses. If it uses none, like a COMMIT, returns
+ * those that its session used last.
+ */
 function namesOfInterest(readings: readonly Reading[], created: ReadonlySet<string>) {
   const session = readings.at(-1)?.step.session
   const ofSession = readings.filter(({ step }) => step.session === session)
@@ -194,7 +210,10 @@ function read(step: Step): Reading {
   }
 }
 
-/** `${db:x}.main."T"` gives t. Schemas and databases do not count. */
+/**
+ * Returns the name that a CREATE statement defines: `t` for `${db:x}.main."T"`. Schemas and
+ * databases do not count.
+ */
 function definedName(kind: string, words: readonly string[]): string | undefined {
   const object = /^CREATE (TABLE|VIEW|MACRO|SEQUENCE|TYPE|INDEX|FUNCTION)$/.exec(kind)?.[1]
   if (object === undefined) return undefined

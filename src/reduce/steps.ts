@@ -17,8 +17,9 @@ export async function reduceSessions(search: Search): Promise<void> {
 }
 
 /**
- * Keeps the steps up to the mismatch, and of their batches only what it depends on. Says whether the case ends with its mismatch
- * now: then no shorter beginning shows it, and each would cost nearly a whole run.
+ * Keeps the steps up to the mismatch, and within multi-statement steps only what it depends on.
+ * Returns whether the case now ends with its mismatch. If so, no shorter prefix can reproduce it,
+ * and trying one would cost nearly a whole run.
  */
 export async function cutToMismatch(search: Search, { mismatch }: ReduceOptions): Promise<boolean> {
   if (!mismatch) return false
@@ -31,7 +32,10 @@ export async function cutToMismatch(search: Search, { mismatch }: ReduceOptions)
   return isOfStep && search.plan.steps.length <= upToIt.length
 }
 
-/** Mostly the last step fails, so the smallest guess comes first. `keepsQueries`: as in an older release's journal. */
+/**
+ * The failing step is usually the last, so the smallest dependency guess comes first.
+ * `keepsQueries` replicates an older release, in order to match its journal.
+ */
 export async function reduceEnds(
   search: Search,
   keepsQueries: boolean,
@@ -69,7 +73,7 @@ function* map<A, B>(items: Iterable<A>, change: (item: A) => B): Generator<B> {
   for (const item of items) yield change(item)
 }
 
-/** Cuts steps off the end, half of them first, until the last step is one that the failure needs. */
+/** Removes steps from the end, starting with half of them, until the last step is needed for the failure. */
 async function truncate(search: Search): Promise<void> {
   for (let size = Math.ceil(search.plan.steps.length / 2); size >= 1; ) {
     const { plan } = search
@@ -85,7 +89,7 @@ function halves(size: number): readonly number[] {
   return size <= 1 ? [1] : [size, ...halves(Math.ceil(size / 2))]
 }
 
-/** Removes a BEGIN and its COMMIT or ROLLBACK, either with the session's steps between them or without. */
+/** Removes a BEGIN and its COMMIT or ROLLBACK, with or without the session's steps in between. */
 async function dropTransactions(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { steps } = search.plan
@@ -99,7 +103,10 @@ async function dropTransactions(search: Search): Promise<void> {
   }
 }
 
-/** The index at which the transaction that begins here ends; undefined if none begins here, or if it does not end. */
+/**
+ * Returns the index that ends the transaction beginning at `begin`, or undefined if none begins
+ * there or it never ends.
+ */
 function endOfTransaction(steps: readonly Step[], begin: number): number | undefined {
   const first = steps[begin]
   if (!first || kindOf(first) !== 'BEGIN') return undefined
@@ -117,7 +124,10 @@ function kindOf(step: Step): string {
   return step.kind === 'statement' ? statementKind(step.statement.sql) : ''
 }
 
-/** Runs one session after the other; if that does not fail, moves steps next to others of their session. */
+/**
+ * Tries running the sessions one after another. If that does not reproduce the failure, moves steps
+ * next to others of their session.
+ */
 export async function simplifySchedule(search: Search): Promise<void> {
   for (let again = true; again && !search.isStopped; ) {
     const { plan } = search

@@ -1,7 +1,10 @@
 import type { Plan } from '../model/plan.js'
 import type { Search } from './search.js'
 
-/** Removes chunks of n/2, n/4, ... 1 items from the back. This needs a third of the executions of ddmin. */
+/**
+ * Removes chunks of n/2, n/4, ... 1 items, working from the end. This needs a third of the
+ * executions of ddmin.
+ */
 export async function sweep<T>(
   search: Search,
   items: readonly T[],
@@ -42,7 +45,10 @@ interface Shorter<T> {
   readonly end: number
 }
 
-/** Assumes that all chunks tried before have to stay. `tried` records how each plan was made. */
+/**
+ * Yields plans that each lack one chunk, assuming that all earlier chunks must stay. `tried`
+ * records how each plan was made.
+ */
 function* withoutChunks<T>(
   items: readonly T[],
   from: number,

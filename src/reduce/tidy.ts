@@ -1,6 +1,9 @@
 import type { Plan, Step } from '../model/plan.js'
 
-/** Removes what has lost its meaning. Undefined if a statement uses a closed session: no target could run that. */
+/**
+ * Removes redundant open and close steps, unused sessions and unpaired `same` labels. Returns
+ * undefined if a statement uses a closed session, which no target could run.
+ */
 export function tidy(plan: Plan): Plan | undefined {
   const kept = sensibleSteps(plan.steps)
   if (!kept) return undefined

@@ -3,7 +3,10 @@ import type { Statement } from '../model/statement.js'
 import { tokenize } from '../sql/lexer.js'
 import { replaceNumbered } from '../sql/parameters.js'
 
-/** Also changes the steps that send the same statement in other ways. Undefined if it has a text for PostgreSQL. */
+/**
+ * Replaces a step's SQL, also in the steps that send the same statement in other protocol modes.
+ * Returns undefined if it has a PostgreSQL variant.
+ */
 export function withText(plan: Plan, stepIndex: number, sql: string | undefined): Plan | undefined {
   const { same, sql: before, postgres } = statementAt(plan, stepIndex) ?? {}
   if (before === undefined || postgres !== undefined || !sql) return undefined
@@ -13,12 +16,12 @@ export function withText(plan: Plan, stepIndex: number, sql: string | undefined)
 
 const NUMBERED = /^\$(\d+)$/
 
-/** Parameters of the old text that are no longer used are removed, and the others get new numbers. */
+/** Replaces a statement's SQL, dropping the parameters that are no longer used and renumbering the rest. */
 export function withSql(statement: Statement, sql: string): Statement {
   const { params } = statement
   if (params.length === 0) return { ...statement, sql }
   const tokens = tokenize(sql)
-  // The meaning of `?` depends on the parameters before it, so they are not renumbered.
+  // The meaning of `?` depends on the parameters before it, so do not renumber.
   if (tokens.some(({ kind, text }) => kind === 'parameter' && !NUMBERED.test(text))) {
     return { ...statement, sql }
   }

@@ -16,7 +16,10 @@ export interface AnonymisedCase {
   readonly kept: readonly { readonly what: string; readonly count: number }[]
 }
 
-/** Equal values get equal replacements of the same type and length, also in all cases that share `swap`. */
+/**
+ * Replaces a case's values with others of the same type and length. Equal values get equal
+ * replacements, across all cases that share `swap`.
+ */
 export function anonymiseCase(
   whole: Case,
   swap: NumberReplacer,
@@ -28,10 +31,10 @@ export function anonymiseCase(
   return { case: { header, plan: { ...whole.plan, steps } }, kept: anonymiser.keptList() }
 }
 
-/** Instead of data that cannot be replaced value by value, so that none goes out as it is. */
+/** Replaces COPY data that cannot be anonymized value by value, so that none of it leaks. */
 const NO_DATA = { text: '' }
 
-/** A Boolean in the data of a COPY. Elsewhere a word stands for it, or its type is known. */
+/** A Boolean in COPY data. Elsewhere a Boolean is a keyword or has a known type. */
 const BOOLEAN = /^[tf]$/
 
 class Anonymiser {
@@ -62,7 +65,7 @@ class Anonymiser {
     }
   }
 
-  /** Undefined for data that cannot be read, such as binary ones. */
+  /** Returns undefined for unreadable data, such as the binary format. */
   private copied(statement: Statement): Statement['copyData'] {
     return changeCopied(statement, {
       value: (text) => (BOOLEAN.test(text) ? text : this.value(text)),
@@ -101,7 +104,10 @@ class Anonymiser {
     return token.kind === 'word' ? other : quoteIdentifier(other)
   }
 
-  /** Tables and columns share these names: if both had the same name before, they still do. */
+  /**
+   * Tables and columns share one mapping, so a table and a column with the same name still have the
+   * same name afterwards.
+   */
   private otherName(name: string): string {
     const known = this.renamed.get(name.toLowerCase())
     const other = known ?? `n${this.renamed.size + 1}`
@@ -109,7 +115,10 @@ class Anonymiser {
     return other
   }
 
-  /** What becomes of a string that is one of the case's own names; undefined for any other. */
+  /**
+   * Returns the replacement for a string that is a name defined by the case, or undefined for any
+   * other string.
+   */
   private ownName(text: string): string | undefined {
     const name = text.toLowerCase()
     if (!this.names.things.has(name) && !this.names.parts.has(name)) return undefined
@@ -120,7 +129,7 @@ class Anonymiser {
     return this.ownName(text) ?? otherValue(this.swap, text)
   }
 
-  /** For a text with an unclosed quote or comment: keeps the opening characters and replaces the rest. */
+  /** Anonymizes an unterminated quote or comment: keeps the opening delimiter and replaces the rest. */
   private broken(text: string): string {
     const opening = /^(?:\/\*|(?:[eExXbBnN]|[uU]&)?['"]|\$[^$]*\$)/.exec(text)?.[0] ?? ''
     return opening + otherText(this.swap, text.slice(opening.length))
@@ -143,13 +152,16 @@ class Anonymiser {
 
 /** The names that a case's statements define, in lower case. */
 interface DefinedNames {
-  /** Names of tables, views, schemas, macros and the like, which a bracket may follow. */
+  /** Names of tables, views, schemas, macros and the like, which may be followed by a parenthesis. */
   readonly things: Set<string>
-  /** Names of columns, struct fields, aliases and common tables. */
+  /** Names of columns, struct fields, aliases and CTEs. */
   readonly parts: Set<string>
 }
 
-/** A keyword is never among them, because `date` may be a column here and a type there. */
+/**
+ * Collects the names that a plan defines. Keywords are excluded, because `date` may be a column in
+ * one place and a type in another.
+ */
 function ownNames(plan: Plan): DefinedNames {
   const names = { things: new Set<string>(), parts: new Set<string>() }
   for (const { sql, params } of statementsOf(plan)) {
@@ -168,7 +180,7 @@ function isOwnName({ token, after }: TokenContext, { things, parts }: DefinedNam
   return things.has(name) || (parts.has(name) && !isCall)
 }
 
-/** More tokens than `CREATE OR REPLACE TEMP TABLE IF NOT EXISTS a.b.` has. */
+/** Enough tokens to cover `CREATE OR REPLACE TEMP TABLE IF NOT EXISTS a.b.`. */
 const WORDS_MAX = 16
 const BEFORE_THING = new RegExp(
   '\\b(?:CREATE|ALTER)(?: OR REPLACE)?(?: TEMP| TEMPORARY| PERSISTENT| UNIQUE| RECURSIVE)?' +

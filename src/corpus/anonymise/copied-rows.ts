@@ -10,11 +10,14 @@ import { copyPieces } from '../../wire/client/copy-pieces.js'
 
 export interface CopiedChange {
   readonly value: (text: string) => string
-  /** For the first line of a CSV, where it has the names of the columns. */
+  /** Applied to the column names in a CSV header line. */
   readonly name: (text: string) => string
 }
 
-/** The data of a COPY with each field changed, in the same format. Undefined for binary data, and where it is broken. */
+/**
+ * Transforms each field of a COPY's data, keeping its format. Returns undefined for binary or
+ * malformed data.
+ */
 export function changeCopied(
   { sql, copyData }: Pick<Statement, 'sql' | 'copyData'>,
   change: CopiedChange,
@@ -30,19 +33,22 @@ export function changeCopied(
   return pieces.join(rows)
 }
 
-/** Whether the data of a COPY can be changed field by field. */
+/** Whether a COPY's data can be transformed field by field. */
 export function isReadableCopy(statement: Pick<Statement, 'sql' | 'copyData'>): boolean {
   const same = (text: string) => text
   return changeCopied(statement, { value: same, name: same }) !== undefined
 }
 
-/** The statement may stand behind others in the same text. */
+/** The COPY may follow other statements in the same text. */
 function copyIn(sql: string): CopyFromStdin | undefined {
   const found = splitStatements(sql).find(({ text }) => isCopyFromStdin(text))
   return found && knownCopyFromStdin(found.text)
 }
 
-/** Whether single bytes are written as numbers, such as `\303`. No dump has them, and they may be parts of letters. */
+/**
+ * Whether a field has byte escapes such as `\303`. Dumps never use them, and they may be parts of
+ * multibyte characters.
+ */
 function hasBytes(field: string, { format }: CopyFromStdin): boolean {
   return format === 'text' && /^(?:[^\\]|\\[^\dx])*\\[\dx]/.test(field)
 }
@@ -68,7 +74,7 @@ function escapeOf(character: string): string {
   return `\\${letter ?? character}`
 }
 
-/** A field that is quoted in part only is changed with its quotes, which no change touches. */
+/** A partly quoted field is transformed together with its quotes, which the transformation preserves. */
 function quoted(text: string, copy: CopyFromStdin, change: CopiedChange['name']): string {
   const { quote, escape: escaper } = copy
   const isWhole = text.length > 1 && text.startsWith(quote) && text.endsWith(quote)

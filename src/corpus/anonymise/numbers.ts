@@ -1,6 +1,9 @@
 import type { NumberReplacer } from './swap.js'
 
-/** 0, 1, the limits of integer types, and the first number beyond each: often the cause of a finding. */
+/**
+ * Values that are kept because they often cause findings: 0, 1, each integer type's maximum, and
+ * the number after it.
+ */
 const ENDS: readonly bigint[] = [
   0n,
   1n,
@@ -15,12 +18,15 @@ const EXPONENT_MAX = 30
 
 const NUMBER = /^(\d*)(\.?)(\d*)([eE][+-]?\d+)?$/
 
-/** Whether a text without a sign is a number. Underscores between digits are allowed. */
+/** Whether an unsigned text is a number. Underscores between digits are allowed. */
 export function isNumber(text: string): boolean {
   return /^[\d.]*\d/.test(text) && NUMBER.test(text.replaceAll('_', ''))
 }
 
-/** The other number has as many digits and zeros at either end, and fits into the same integer type. */
+/**
+ * Returns a replacement with the same number of digits and of leading and trailing zeros, which
+ * fits the same integer type.
+ */
 export function otherNumber(swap: NumberReplacer, text: string): string {
   const [, whole = '', point = '', fraction = '', exponent = ''] =
     NUMBER.exec(text.replaceAll('_', '')) ?? []
@@ -45,7 +51,7 @@ function otherInteger(swap: NumberReplacer, digits: string): string {
   return String(low + swap(`integer from ${low}`, value - low, high - low))
 }
 
-/** The last digit stays other than zero, so that 1.5 and 1.50 are still the same number afterwards. */
+/** The last digit stays nonzero, so that 1.5 and 1.50 are still equal afterwards. */
 function otherFraction(swap: NumberReplacer, digits: string): string {
   // Counts only the numbers that do not end in zero: 1 to 9, 11 to 19, ...
   const rank = BigInt(digits) - BigInt(digits) / 10n - 1n

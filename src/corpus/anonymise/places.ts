@@ -9,24 +9,27 @@ export interface TokenContext {
   readonly after: string
   readonly afterNext: string
   readonly inside: Bracket
-  /** Whether it is a whole term of ORDER BY or GROUP BY, such as the position in `ORDER BY 1`. */
+  /** Whether the token is a whole ORDER BY or GROUP BY term, such as the position in `ORDER BY 1`. */
   readonly isTerm: boolean
   readonly statement: string
 }
 
 interface Bracket {
-  /** Empty outside of all brackets. */
+  /** The opening bracket. Empty at the top level. */
   readonly text: string
-  /** The word before it in upper case; empty if there is none, or if the bracket is a list of its own. */
+  /**
+   * The upper-case word before the bracket. Empty if there is none, or if the bracket starts a list
+   * literal.
+   */
   readonly word: string
   readonly outer: Bracket | undefined
-  /** The number of the argument, counted from 0. */
+  /** The zero-based index of the current argument. */
   argument: number
   /** Whether the current position is within the terms of GROUP BY or ORDER BY. */
   hasTerms: boolean
 }
 
-/** Why a number or string is no value, and is therefore kept; undefined for a value. */
+/** Explains why a number or string is not data and must be kept. Returns undefined for data. */
 export function whyKept(around: TokenContext): string | undefined {
   if (SETTINGS.has(around.statement)) return 'settings'
   return around.token.kind === 'number' ? whyNumberKept(around) : whyStringKept(around)
@@ -40,7 +43,7 @@ const TYPES = new Set(
   `DECIMAL NUMERIC DEC VARCHAR CHAR BPCHAR CHARACTER TEXT STRING BIT VARBIT VARYING TIMESTAMP TIME
   TIMESTAMPTZ FLOAT BLOB BINARY VARBINARY`.split(/\s+/),
 )
-/** Functions whose numbers are lengths, positions or digits. */
+/** Functions whose numeric arguments are lengths, positions or digit counts. */
 const MEASURES = new Set(
   `RANGE GENERATE_SERIES REPEAT ROUND TRUNC SUBSTRING SUBSTR LEFT RIGHT LPAD RPAD NTILE LAG LEAD
   NTH_VALUE LIST_SLICE ARRAY_SLICE LIST_EXTRACT ELEMENT_AT ARRAY_EXTRACT SPLIT_PART SETSEED QUANTILE
@@ -61,7 +64,7 @@ function whyNumberKept({ before, after, inside, isTerm, statement }: TokenContex
 const FORMATS = new Set(['STRFTIME', 'STRPTIME', 'TRY_STRPTIME', 'PRINTF', 'FORMAT', 'TO_CHAR'])
 const NAMES = new Set(['NEXTVAL', 'CURRVAL', 'CURRENT_SETTING', 'GETVARIABLE', 'GETENV', 'SETVAL'])
 
-/** Before the strings that say how the data of a COPY are written. */
+/** COPY options whose string values describe the data format. */
 const COPY_OPTIONS = /^(?:FORMAT|DELIMITER|NULL|QUOTE|ESCAPE|ENCODING|HEADER)$/
 
 function whyStringKept(around: TokenContext) {
@@ -76,7 +79,7 @@ function whyStringKept(around: TokenContext) {
   return undefined
 }
 
-/** The strings in `{'a': 1}` are field names, those in `MAP {'a': 1}` are values. */
+/** The strings in `{'a': 1}` are field names, while those in `MAP {'a': 1}` are values. */
 export function isStructKey({ after, inside }: TokenContext): boolean {
   return after === ':' && inside.text === '{' && inside.word !== 'MAP'
 }
@@ -91,7 +94,7 @@ const ENDS_TERMS =
 const AFTER_TERM =
   /^(?:,|\)|ASC|DESC|NULLS|LIMIT|OFFSET|HAVING|FETCH|UNION|EXCEPT|INTERSECT|ROWS|RANGE|)$/
 
-/** The tokens of a text in order. Tokens other than spaces and comments come with their surroundings. */
+/** Tokenizes SQL, adding context to every token except whitespace and comments. */
 export function aroundTokens(sql: string): readonly (Token | TokenContext)[] {
   const significant = significantTokens(sql)
   const statement = statementKind(sql)

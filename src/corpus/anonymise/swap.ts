@@ -1,9 +1,12 @@
 import { createHmac } from 'node:crypto'
 
-/** Another number below `size`: for the same value always the same one, and for two values never one. */
+/** Maps a value to a number below `size`. The mapping is consistent and one-to-one. */
 export type NumberReplacer = (kind: string, value: bigint, size: bigint) => bigint
 
-/** Without `key`, random bytes that are thrown away afterwards, nothing leads back to the original values. */
+/**
+ * Creates a replacer from `key`, random bytes that are discarded afterwards. Without the key, the
+ * original values cannot be recovered.
+ */
 export function swapBy(key: Uint8Array): NumberReplacer {
   const others = new Map<string, bigint>()
   const taken = new Set<string>()
@@ -14,7 +17,7 @@ export function swapBy(key: Uint8Array): NumberReplacer {
     const hash = createHmac('sha512', key).update(id).digest('hex')
     let other = BigInt(`0x${hash}`) % size
     const isTaken = () => taken.has(`${kind}/${size}/${other}`)
-    // A value becomes itself only if no other number is free.
+    // A value maps to itself only if no other number is free.
     for (let tried = 0n; isTaken() || (other === value && tried < size); tried += 1n)
       other = (other + 1n) % size
     others.set(id, other)

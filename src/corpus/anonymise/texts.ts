@@ -2,10 +2,13 @@ import { createHash } from 'node:crypto'
 import { quoteString } from '../../sql/identifiers.js'
 import type { NumberReplacer } from './swap.js'
 
-/** One character, or an escape sequence of a BLOB, a regular expression or a pattern. */
+/** One character, or an escape sequence in a BLOB, a regular expression or a pattern. */
 const UNIT = /\\x[0-9A-Fa-f]{2}|\\u[0-9A-Fa-f]{4}|\\[\s\S]|[\s\S]/gu
 
-/** Keeps the number of characters and bytes, and common beginnings, so that `ab%` still matches. */
+/**
+ * Replaces a text, preserving its character count, byte count and shared prefixes, so that `ab%`
+ * still matches.
+ */
 export function otherText(swap: NumberReplacer, text: string): string {
   let before = ''
   const others = (text.match(UNIT) ?? []).map((unit) => {
@@ -20,7 +23,7 @@ export function otherText(swap: NumberReplacer, text: string): string {
   return others.join('')
 }
 
-/** A number with more digits would be longer than the hash that replaces it. */
+/** Digits are replaced in chunks no longer than the hash that replaces them. */
 const DIGITS = { 2: /[01]{1,256}/g, 16: /[0-9a-f]{1,64}/gi }
 
 export function otherDigits(swap: NumberReplacer, text: string, base: 2 | 16): string {
@@ -31,7 +34,7 @@ export function otherDigits(swap: NumberReplacer, text: string, base: 2 | 16): s
   })
 }
 
-/** A byte stays below or above 0x80, because that decides whether it can be a character by itself. */
+/** A byte stays on the same side of 0x80, because that decides whether it is a character by itself. */
 function otherByte(swap: NumberReplacer, before: string, unit: string): string {
   const byte = Number.parseInt(unit.slice(2), 16)
   const low = Number(swap(before, BigInt(byte & 0x7f), 128n))
@@ -42,7 +45,7 @@ const KINDS = [/^\p{Ll}$/u, /^\p{Lu}$/u, /^\p{Lo}$/u, /^\p{Nd}$/u]
 
 const alphabets = new Map<string, readonly string[]>()
 
-/** Other characters than letters and digits are kept. */
+/** Characters other than letters and digits are kept. */
 function otherLetter(swap: NumberReplacer, before: string, letter: string): string {
   const kind = KINDS.find((one) => one.test(letter))
   if (!kind) return letter
@@ -50,23 +53,29 @@ function otherLetter(swap: NumberReplacer, before: string, letter: string): stri
   const id = `${block} ${Buffer.byteLength(letter)} ${kind}`
   const alphabet = alphabets.get(id) ?? alphabetOf(letter, block, kind)
   alphabets.set(id, alphabet)
-  // Small letters and capitals of ASCII are chosen alike, because their alphabets are equally long.
+  // Upper- and lower-case ASCII letters map to the same letter, because their alphabets have the same length.
   const at = swap(before, BigInt(alphabet.indexOf(letter)), BigInt(alphabet.length))
   return alphabet[Number(at)] ?? letter
 }
 
-/** The letters or digits of the same block of 256 code points that have as many bytes, such as all from a to z. */
+/**
+ * Returns the letters or digits of the same kind and byte length in the same block of 256 code
+ * points, such as a to z.
+ */
 function alphabetOf(letter: string, block: number, kind: RegExp): readonly string[] {
   return Array.from({ length: 256 }, (_, at) => String.fromCodePoint(block + at)).filter(
     (one) => kind.test(one) && Buffer.byteLength(one) === Buffer.byteLength(letter),
   )
 }
 
-/** The letters behind a backslash in E'...', and in the same order what they stand for. */
+/** The escape letters in E'...', and the characters that they stand for in the same order. */
 const LETTERS = "bfnrt\\'"
 const CHARACTERS = "\b\f\n\r\t\\'"
 
-/** `change` receives the value without quotes and escapes; unknown escape sequences are a part of it. */
+/**
+ * Transforms a string literal. `change` receives the unquoted, unescaped value, with unknown escape
+ * sequences left as they are.
+ */
 export function changeLiteral(literal: string, change: (value: string) => string): string {
   const [, dollars, text = ''] = /^(\$[^$]*\$)([\s\S]*)\1$/.exec(literal) ?? []
   if (dollars) return dollars + change(text) + dollars

@@ -3,7 +3,7 @@ import { isNumber, otherNumber } from './numbers.js'
 import type { NumberReplacer } from './swap.js'
 import { otherDigits, otherText } from './texts.js'
 
-/** Words that have a meaning in a database, and are therefore kept. */
+/** Words with a special meaning in SQL, which are kept. */
 const WORDS = new Set(
   `null true false nan inf infinity epoch today now allballs :memory: utc
   century day days decade dow doy epoch hour hours isodow isoyear julian microsecond microseconds
@@ -11,18 +11,21 @@ const WORDS = new Set(
   timezone week weeks weekday year years yearweek era`.split(/\s+/),
 )
 
-/** Geometries as text; their keywords are kept. */
+/** Geometries in WKT. Their keywords are kept. */
 const SHAPES = /^(?:MULTI)?(?:POINT|LINESTRING|POLYGON|GEOMETRYCOLLECTION)\b[ A-Z]*(?:\(|EMPTY)/i
 /** The digit in the middle is the version, which is kept. */
 const UUID = /^([0-9a-f]{8}-[0-9a-f]{4}-)([0-9a-f])([0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12})$/i
 
 const BYTES = /^(\\x)((?:[0-9a-f]{2}){2,})$/i
 
-/** The ending of a file's name decides its format, and is kept. */
+/** A file's extension is kept, because it determines the format. */
 const FILE =
   /^(.+)(\.(?:avro|csv|tsv|txt|jsonl?|ndjson|parquet|xlsx|arrow|db|duckdb|ducklake|sqlite|gz|zst))$/is
 
-/** A number becomes a number, a date a date, a list a list. Equal texts get equal replacements. */
+/**
+ * Replaces a value with one of the same kind: number, date, list and so on. Equal texts get equal
+ * replacements.
+ */
 export function otherValue(swap: NumberReplacer, text: string): string {
   const sign = /^[+-]/.exec(text)?.[0] ?? ''
   const unsigned = text.slice(sign.length)
@@ -39,7 +42,7 @@ export function otherValue(swap: NumberReplacer, text: string): string {
   return otherTime(swap, text) ?? otherText(swap, text)
 }
 
-/** Replaces the parts between brackets, commas, equals signs and quotes; names before a colon are kept. */
+/** Replaces the parts between brackets, commas, equals signs and quotes. Names before a colon are kept. */
 function otherNested(swap: NumberReplacer, text: string): string {
   const pieces =
     text.match(/"(?:\\.|[^"\\])*"|'(?:\\.|''|[^'\\])*'|[[\]{}(),=]|[^[\]{}(),="']+/g) ?? []
@@ -64,7 +67,10 @@ function otherPiece(swap: NumberReplacer, piece: string): string {
     : before + otherValue(swap, value) + after
 }
 
-/** Dates outside of these years are kept, because they are limits of ranges. TIMESTAMP_NS has the smallest range. */
+/**
+ * Dates outside these years are kept, because they test range limits. These are the limits of
+ * TIMESTAMP_NS, the narrowest type.
+ */
 const YEARS = [1678, 2261] as const
 const FIRST_DAY = daysFromCivil({ year: YEARS[0], month: 1, day: 1 })
 const LAST_DAY = daysFromCivil({ year: YEARS[1], month: 12, day: 31 })
@@ -77,7 +83,10 @@ const FAR = /^(?:\d{5,7}-\d{1,2}-\d{1,2}\b|\d{1,7}-\d{1,2}-\d{1,2} \(?BC)/
 const INTERVAL =
   /^[+-]?\d+(?:\.\d+)?\s*(?:year|month|day|week|hour|minute|second|milli|micro|mon|decade|centur|quarter)/i
 
-/** Undefined for any other text. Midnight, time zones and limits of ranges are kept. */
+/**
+ * Replaces a date, time or interval, keeping midnight, time zones and range limits. Returns
+ * undefined for any other text.
+ */
 function otherTime(swap: NumberReplacer, text: string): string | undefined {
   if (FAR.test(text)) return text
   if (INTERVAL.test(text)) return otherInterval(swap, text)
@@ -106,7 +115,7 @@ function otherClock(swap: NumberReplacer, text: string): string {
   })
 }
 
-/** Numbers of years or days with more digits would exceed the range of an interval. */
+/** Numbers with more digits are kept, because replacing them could overflow an interval. */
 const INTERVAL_DIGITS_MAX = 6
 
 function otherInterval(swap: NumberReplacer, text: string): string {

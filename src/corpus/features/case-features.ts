@@ -45,7 +45,7 @@ function affectedBy(outcome: Outcome | undefined): number | undefined {
   return outcome?.kind === 'done' ? outcome.affected : undefined
 }
 
-/** The size of DuckDB's vectors. A result with at least this many rows uses more than one. */
+/** DuckDB's vector size. A result with more rows spans several vectors. */
 const VECTOR_ROWS = 2048
 
 function amountOf(count: number): string {
@@ -54,10 +54,13 @@ function amountOf(count: number): string {
   return count > VECTOR_ROWS ? 'more than a vector' : 'some'
 }
 
-/** Increase this whenever the features of an existing case would change. */
+/** Increment this whenever the features of an existing case would change. */
 export const FEATURE_VERSION = 1
 
-/** Their names come from SQL and the reference, never from the case, so that their number levels off. */
+/**
+ * Lists a case's features. Their names come from SQL keywords and the reference, never from the
+ * case's identifiers, so the total number of features stays bounded.
+ */
 export function featuresOf(
   plan: Plan,
   observed: Observation,
@@ -88,7 +91,10 @@ function* ofStatement(read: ParsedPlanStatement, known: FunctionNames): Generato
 const BEFORE_TABLE = /^(?:FROM|JOIN|INTO|UPDATE|TABLE|VIEW)$/
 const BETWEEN = /^(?:IF|NOT|EXISTS|ONLY)$/
 
-/** The tables and views that a statement names, in lower case and without schema. Table functions are not included. */
+/**
+ * Returns the tables and views that a statement names, in lower case and unqualified. Table
+ * functions are excluded.
+ */
 export function tablesOf(tokens: readonly Token[]): ReadonlySet<string> {
   const names = new Set<string>()
   for (const [at, token] of tokens.entries()) {
@@ -175,7 +181,10 @@ interface Operator {
   readonly extra_info?: Readonly<Record<string, unknown>>
 }
 
-/** `plan:PROJECTION > HASH_JOIN LEFT`: the number of such pairs is limited, while that of whole plans grows. */
+/**
+ * Lists parent-child operator pairs, such as `plan:PROJECTION > HASH_JOIN LEFT`. The number of
+ * pairs is bounded, unlike the number of whole plans.
+ */
 export function planFeatures(explained: string): readonly string[] {
   try {
     const plans = JSON.parse(explained) as readonly Operator[]
@@ -215,7 +224,7 @@ const TEMPLATE_LENGTH_MAX = 100
 const BEFORE_NAME =
   '(?:name|column|table|view|schema|type|function|macro|catalog|database|alias|sequence|index|key)'
 
-/** Names, numbers, quoted text and text from the statement are replaced by `_`. */
+/** Replaces names, numbers, quoted text and strings from the statement with `_`. */
 export function messageTemplate(message: string, tokens: readonly Token[]): string {
   const [line = ''] = message.split(/\r?\n/)
   const sentence = line
@@ -240,12 +249,15 @@ export function messageTemplate(message: string, tokens: readonly Token[]): stri
     .slice(0, TEMPLATE_LENGTH_MAX)
 }
 
-/** `INT32` is a word of DuckDB's; `t0` and `42` come from the statement. */
+/** `INT32` is a DuckDB type name, while `t0` and `42` come from the statement. */
 function isTypeLike(word: string): boolean {
   return /^U?INT\d+$/.test(word)
 }
 
-/** The longest first. Short ones are left out, because they could be part of any word. */
+/**
+ * Lists a statement's strings and quoted identifiers, longest first. Short ones are omitted,
+ * because they could occur within any word.
+ */
 function saidBy(tokens: readonly Token[]): readonly string[] {
   const strings = tokens.flatMap(({ kind, text }) => {
     if (kind === 'string') return [text.replace(/^\w?'|'$/g, '')]

@@ -23,5 +23,5 @@ export function* placeFeatures({ sessions }: Plan): Generator<string> {
   for (const { node } of sessions) yield `node:${typeof node === 'number' ? 'by number' : node}`
 }
 
-/** From this number on, the feature is `sessions:many`. */
+/** With this many sessions or more, the feature is `sessions:many`. */
 const SESSIONS_MAX = 5

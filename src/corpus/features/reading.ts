@@ -6,15 +6,15 @@ import { significantTokens, type Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
-/** The result of one execution of a case on the reference. The features of a case come from this and from its text. */
+/** The result of running a case once on the reference. A case's features come from this and from its SQL. */
 export interface Observation {
-  /** The answers in the order of the steps. There are fewer than steps if the execution was aborted. */
+  /** The results in step order. Some are missing if the execution was aborted. */
   readonly records: readonly StepRecord[]
   /** The output of DuckDB's `EXPLAIN (FORMAT JSON)` for each statement that supports it. */
   readonly explained: readonly string[]
 }
 
-/** In lower case. A call of any other name is a macro that the case defines. */
+/** The built-in function names, in lower case. Any other call is to a macro that the case defines. */
 export type FunctionNames = ReadonlySet<string>
 
 export interface ParsedPlanStatement {
@@ -63,7 +63,7 @@ function readStep(
   })
 }
 
-/** Between the statements of one text the server reports no status, so it is derived from the statements. */
+/** The server reports no status between the statements of one text, so this derives it. */
 function statusAfter(before: TransactionStatus, kind: string, outcome: Outcome | undefined) {
   if (endOf(outcome) !== 'ok') return before
   if (kind === 'BEGIN') return 'T'
@@ -80,7 +80,7 @@ const OBJECTS = new Set(
   TRIGGER`.split(/\s+/),
 )
 
-/** Prevents names from the case from becoming part of a kind. */
+/** Returns the statement kind, making sure that it contains none of the case's identifiers. */
 function knownKind(text: string): string {
   const kind = statementKind(text)
   const [verb = '', object = ''] = kind.split(' ')
@@ -89,7 +89,7 @@ function knownKind(text: string): string {
   return OBJECTS.has(object) ? kind : `${verb} other`
 }
 
-/** The result in one word: `ok`, `timeout`, or the class of the error. */
+/** Summarizes an outcome in one word: `ok`, `timeout`, or the error class. */
 export function endOf(outcome: Outcome | undefined): string {
   if (outcome === undefined) return 'not reached'
   if (outcome.kind === 'error') return outcome.errorClass

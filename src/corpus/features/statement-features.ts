@@ -32,10 +32,13 @@ function isOperator(text: string): boolean {
   return !PUNCTUATION.test(text) && text.length <= OPERATOR_LENGTH_MAX
 }
 
-/** Words before the name of a table or a view whose columns follow in brackets, as in `INSERT INTO t (a)`. */
+/** Keywords that precede a table or view name with a column list, as in `INSERT INTO t (a)`. */
 const BEFORE_TABLE = new Set(['TABLE', 'VIEW', 'EXISTS', 'INTO', 'REFERENCES', 'COPY'])
 
-/** Whether the brackets after a name hold columns: `CREATE TABLE t (a INTEGER)`, `FROM (...) AS t(a)`. */
+/**
+ * Whether the parentheses after a name hold a column list: `CREATE TABLE t (a INTEGER)`, `FROM
+ * (...) AS t(a)`.
+ */
 function isTableWithColumns(tokens: readonly Token[], at: number, kind: string): boolean {
   if (tokens[at - 1]?.text === '.') return isTableWithColumns(tokens, at - 2, kind)
   const before = wordOf(tokens[at - 1])

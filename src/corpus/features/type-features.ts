@@ -19,7 +19,7 @@ export function* typeFeatures(read: ParsedPlanStatement): Generator<string> {
   for (const type of castTypes(tokens)) yield* named('cast', type)
 }
 
-/** Parameters from this position on are not distinguished by position. */
+/** Parameters at this position or later share one feature. */
 const PLACES_MAX = 6
 
 function* parameterFeatures({ type, text }: Parameter, place: number): Generator<string> {
@@ -78,7 +78,7 @@ function* castTypes(tokens: readonly Token[]): Generator<ParsedType> {
   }
 }
 
-/** The index after the last AS that is directly inside of `CAST(...)`. */
+/** Returns the index after the last top-level AS inside `CAST(...)`. */
 function typeOfCall(tokens: readonly Token[], at: number): number | undefined {
   if (!/^(?:TRY_)?CAST$/.test(wordOf(tokens[at])) || tokens[at + 1]?.text !== '(') return undefined
   const end = closingBracket(tokens, at + 1)

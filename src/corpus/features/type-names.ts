@@ -1,6 +1,6 @@
 import { type Token, wordOf } from '../../sql/lexer.js'
 
-/** DuckDB's names of types with their synonyms, each with its own name in front. */
+/** One DuckDB type per line: its canonical name, then its aliases. */
 const NAMES = `BOOLEAN BOOL LOGICAL
   TINYINT INT1
   SMALLINT INT2 SHORT INT16
@@ -40,13 +40,16 @@ export function isTypeWord(word: string): boolean {
 
 /** A type found in a text, without sizes, labels and field names. */
 export interface ParsedType {
-  /** Examples: `DECIMAL`, `LIST`, `STRUCT`. For a type that the case itself defines it is `of the case`. */
+  /** Examples: `DECIMAL`, `LIST`, `STRUCT`. A type that the case itself defines is named `of the case`. */
   readonly name: string
   readonly inside: readonly ParsedType[]
   readonly end: number
 }
 
-/** The type that begins at a token. An unknown name is a type that the case defines. Undefined if there is no name. */
+/**
+ * Reads the type that starts at a token, treating an unknown name as a type defined by the case.
+ * Returns undefined if the token is not a name.
+ */
 export function readType(tokens: readonly Token[], at: number): ParsedType | undefined {
   let type = readBase(tokens, at)
   while (type && tokens[type.end]?.text === '[') {
@@ -77,7 +80,10 @@ function withZone(tokens: readonly Token[], at: number, name: string): ParsedTyp
   return words === 'WITHOUT TIME ZONE' ? { name, inside: [], end: at + 3 } : undefined
 }
 
-/** They contain types for a MAP, fields for a STRUCT or UNION, and sizes or labels for other types. */
+/**
+ * Reads a type's parentheses, which hold types for a MAP, fields for a STRUCT or UNION, and sizes
+ * or labels otherwise.
+ */
 function readBrackets(tokens: readonly Token[], open: number, name: string): ParsedType {
   const inside: ParsedType[] = []
   const isNested = name === 'MAP' || name === 'STRUCT' || name === 'UNION'

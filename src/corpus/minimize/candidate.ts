@@ -1,23 +1,26 @@
 export interface Candidate {
-  /** A unique name; it decides the last ties. */
+  /** A unique name, used as the final tiebreaker. */
   readonly name: string
   readonly features: readonly string[]
-  /** The cost of keeping it, greater than 0 (see weight.ts). */
+  /** The cost of keeping the case, greater than 0 (see weight.ts). */
   readonly weight: number
-  /** Whether it is kept whatever it covers: regressions, known differences, and cases that ask for it themselves. */
+  /**
+   * Whether the case is kept regardless of coverage: regressions, known differences, and cases
+   * marked with `-- pin`.
+   */
   readonly isPinned: boolean
   readonly wasKept: boolean
   /** The order in which cases were first seen; lower is older. */
   readonly age: number
 }
 
-/** A candidate whose features are numbers, which are faster to compare than text. */
+/** A candidate with its features as numbers, which are faster to compare than strings. */
 export interface IndexedCandidate {
   readonly candidate: Candidate
   readonly features: Int32Array
 }
 
-/** The candidates in the order that decides ties, and the name of each feature by its number. */
+/** The candidates in tiebreak order, and the feature names indexed by number. */
 export interface IndexedCandidates {
   readonly items: readonly IndexedCandidate[]
   readonly names: readonly string[]
@@ -38,7 +41,7 @@ export function numbered(candidates: readonly Candidate[]): IndexedCandidates {
   return { items, names: [...numbers.keys()] }
 }
 
-/** Cases that were kept before come first, then older ones, then by name. */
+/** Sorts previously kept cases first, then older ones, then by name. */
 export function byPrecedence(one: Candidate, other: Candidate): number {
   if (one.wasKept !== other.wasKept) return one.wasKept ? -1 : 1
   if (one.age !== other.age) return one.age - other.age

@@ -8,7 +8,7 @@ import { changed, completed, type FeatureCover, weightOf } from './cover.js'
 
 export interface KeptCase {
   readonly candidate: Candidate
-  /** The features that only this one of the kept cases has, sorted; a pinned case may have none. */
+  /** The sorted features that no other kept case has. A pinned case may have none. */
   readonly alone: readonly string[]
 }
 
@@ -17,14 +17,17 @@ export interface CorpusSelection {
   /** Sorted by name. */
   readonly gone: readonly Candidate[]
   readonly featuresBefore: number
-  /** The number of different features of the kept cases; always the same as before. */
+  /** The number of distinct features in the kept cases. It always equals `featuresBefore`. */
   readonly featuresAfter: number
 }
 
-/** The previous choice is only replaced by one that costs less than this share of it. */
+/** A new selection replaces the previous one only if it costs less than this fraction of it. */
 const WORTH_A_CHANGE = 0.9
 
-/** Covers the features of all cases cheaply. A former choice stays unless another is at least a tenth cheaper. */
+/**
+ * Selects a cheap set of cases that covers all features. The previous selection stays unless a new
+ * one is at least 10% cheaper.
+ */
 export function chooseCases(candidates: readonly Candidate[]): CorpusSelection {
   const { items, names } = numbered(candidates)
   const nothing: FeatureCover = { items: [], counts: new Int32Array(names.length) }
@@ -63,10 +66,13 @@ function choiceOf({ items, names }: IndexedCandidates, { items: kept, counts }: 
   }
 }
 
-/** For a corpus of at most this size every change is tried, which takes a fraction of a second. */
+/** Up to this corpus size every single change is tried, which takes a fraction of a second. */
 const SMALL_CORPUS_MAX = 150
 
-/** Finds a cheap cover that contains `pinned`: takes one more item or leaves one out, as long as that helps. */
+/**
+ * Finds a cheap cover that contains `pinned` by local search: it adds or removes one item for as
+ * long as that helps.
+ */
 function cheapCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {
   let best = completed(free, pinned) ?? pinned
   for (let before: FeatureCover | undefined; before !== best; ) {

@@ -1,9 +1,12 @@
 import { byPrecedence, type IndexedCandidate } from './candidate.js'
 
-/** Chosen items. A cover is complete when no feature has the count 0. */
+/** A set of chosen items. It is complete when no feature has a count of 0. */
 export interface FeatureCover {
   readonly items: readonly IndexedCandidate[]
-  /** For each feature, by its number: how many items have it. The pinned items count, but are not among `items`. */
+  /**
+   * How many items have each feature, indexed by feature number. Pinned items are counted but are
+   * not in `items`.
+   */
   readonly counts: Int32Array
 }
 
@@ -20,7 +23,7 @@ export function changed(
   return { items: [...items.filter((item) => !out.includes(item)), ...taken], counts: after }
 }
 
-/** Adds an item's features to the counts, or subtracts them with `by` -1. */
+/** Adds an item's features to the counts, or subtracts them if `by` is -1. */
 function count(counts: Int32Array, { features }: IndexedCandidate, by: 1 | -1): void {
   for (const feature of features) counts[feature] = (counts[feature] ?? 0) + by
 }
@@ -29,7 +32,7 @@ export function weightOf({ items }: FeatureCover): number {
   return items.reduce((sum, { candidate }) => sum + candidate.weight, 0)
 }
 
-/** Undefined where the free items lack a feature. */
+/** Completes a cover with free items. Returns undefined if they cannot cover every feature. */
 export function completed(
   free: readonly IndexedCandidate[],
   cover: FeatureCover,
@@ -39,14 +42,15 @@ export function completed(
   return counts.includes(0) ? undefined : withoutRedundant({ items, counts })
 }
 
-/** Repeatedly chooses the item with the most uncovered features for its weight, and counts it. */
+/** Repeatedly picks the item with the most uncovered features per unit of weight, and updates `counts`. */
 function coverGreedily(items: readonly IndexedCandidate[], counts: Int32Array) {
   const chosen: IndexedCandidate[] = []
   const worths = items.map((item) => worthOf(item, counts))
   for (;;) {
     let [best, most] = [-1, 0]
     for (let at = 0; at < items.length; at += 1) {
-      // Worths only shrink while items are chosen, so an old one that is too small need not be computed again.
+      // An item's worth only decreases as others are chosen, so one that was already too low need
+      // not be recomputed.
       if ((worths[at] as number) <= most) continue
       const worth = worthOf(items[at] as IndexedCandidate, counts)
       worths[at] = worth
@@ -65,7 +69,7 @@ function worthOf({ features, candidate }: IndexedCandidate, counts: Int32Array):
   return gain / candidate.weight
 }
 
-/** The most expensive ones go first, and on a tie the one that comes last. */
+/** Removes redundant items, most expensive first. On a tie, the item with lower precedence goes first. */
 function withoutRedundant(cover: FeatureCover): FeatureCover {
   const counts = cover.counts.slice()
   const byWeight = cover.items.toSorted(
@@ -81,7 +85,7 @@ function withoutRedundant(cover: FeatureCover): FeatureCover {
   return { items: cover.items.filter((item) => !gone.has(item)), counts }
 }
 
-/** Whether other items have all features of an item that is counted itself. */
+/** Whether other items cover all features of an item that is itself included in `counts`. */
 function isRedundant({ features }: IndexedCandidate, counts: Int32Array): boolean {
   for (const feature of features) if (counts[feature] === 1) return false
   return true

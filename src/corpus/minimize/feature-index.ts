@@ -4,7 +4,7 @@ import { dirname, extname } from 'node:path'
 import * as z from 'zod'
 import { UsageError } from '../../model/errors.js'
 
-/** An observation can only be reused if these are the same. */
+/** The conditions that decide whether a stored observation can be reused. */
 export interface IndexFacts {
   readonly duckdb: string
   readonly version: number
@@ -16,14 +16,14 @@ const observedLine = z.object({
   ms: z.number(),
   statements: z.number(),
   features: z.array(z.string()).readonly(),
-  /** The statement time limit, if one was reached. With a longer limit the case may show more. */
+  /** The statement timeout, if one was hit. With a longer timeout the case may show more features. */
   timedOutMs: z.number().optional(),
   duckdb: z.string(),
   version: z.number(),
   since: z.number(),
 })
 
-/** Contents that are now kept or removed, if that has changed. For each key the last line that contains it counts. */
+/** The keys whose kept or removed status changed. For each key, the last line that mentions it wins. */
 const choiceLine = z.object({ kept: z.array(z.string()).readonly(), gone: z.array(z.string()) })
 
 const indexLine = z.union([observedLine, choiceLine])
@@ -33,7 +33,10 @@ export type ObservedCase = Readonly<z.output<typeof observedLine>>
 
 const INDEX = /^\{"(?:key|kept)"/
 
-/** The features and costs of cases by their contents, in an append-only file: a second run executes nothing. */
+/**
+ * An append-only file that caches each case's features and cost by content hash, so that a second
+ * run executes nothing.
+ */
 export class FeatureIndex {
   private readonly cases = new Map<string, ObservedCase>()
   private readonly kept = new Set<string>()
@@ -54,7 +57,7 @@ export class FeatureIndex {
       mkdirSync(dirname(path), { recursive: true })
       this.file = openSync(path, 'a')
       for (const line of text.split('\n')) this.take(parsed(line))
-      // Completes a line that an earlier process left unfinished, so that the next one is not appended to it.
+      // End any line that an earlier process left unfinished, so that the next one is not appended to it.
       if (text !== '' && !text.endsWith('\n')) writeSync(this.file, '\n')
       this.run = Math.max(0, ...this.since.values()) + 1
     } catch (error) {
@@ -64,7 +67,10 @@ export class FeatureIndex {
     }
   }
 
-  /** The stored result for these contents, if it was made with the current versions of DuckDB and of the features. */
+  /**
+   * Returns the stored observation for a key, if it was made with the current DuckDB and feature
+   * versions.
+   */
   get(key: string): ObservedCase | undefined {
     return this.cases.get(key)
   }
@@ -73,18 +79,18 @@ export class FeatureIndex {
     return this.kept.has(key)
   }
 
-  /** The number of the run that first saw these contents. Everything new in this run has the same number. */
+  /** Returns the number of the run that first saw this key. All keys new in this run get the same number. */
   ageOf(key: string): number {
     return this.since.get(key) ?? this.run
   }
 
-  /** Adds an observation of this run, and writes it to the file at once. */
+  /** Adds an observation from this run and writes it to the file immediately. */
   add(observed: Omit<ObservedCase, 'since' | 'duckdb' | 'version'>): void {
     const { duckdb, version } = this.facts
     this.write({ ...observed, duckdb, version, since: this.ageOf(observed.key) })
   }
 
-  /** Writes what has changed since the previous choice. */
+  /** Records the changes since the previous selection. */
   choose(kept: readonly string[], gone: readonly string[]): void {
     const changes = {
       kept: kept.filter((key) => !this.kept.has(key)),
@@ -116,13 +122,13 @@ export class FeatureIndex {
     if (!this.since.has(observed.key)) this.since.set(observed.key, observed.since)
     const { duckdb, version, timeoutMs } = this.facts
     const isCurrent = observed.duckdb === duckdb && observed.version === version
-    // An execution that reached its time limit may show more with the longer limit of this run.
+    // An execution that timed out may show more features with this run's longer timeout.
     const isWhole = (observed.timedOutMs ?? timeoutMs) >= timeoutMs
     if (isCurrent && isWhole) this.cases.set(observed.key, observed)
   }
 }
 
-/** Undefined for an incomplete line and for kinds of lines that a newer goldeneye writes. */
+/** Returns undefined for an incomplete line, or for a kind of line that only a newer goldeneye writes. */
 function parsed(text: string): IndexLine | undefined {
   try {
     return indexLine.safeParse(JSON.parse(text)).data

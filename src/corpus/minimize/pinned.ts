@@ -7,7 +7,10 @@ const HEADER_LINE = /^(?:--|#)[^\n]*$/
 const PIN = /^(?:--|#!?)[ \t]*pin[ \t]*(?::.*)?$/
 const KNOWN = /^(?:--|#!?)[ \t]*known:/
 
-/** Below a folder `regressions` or `known`, a known difference, or a line `-- pin` before the first statement. */
+/**
+ * Explains why a file is pinned, if it is: it is under a `regressions` or `known` folder, is a
+ * known difference, or has a `-- pin` line before its first statement.
+ */
 export function pinnedBy(path: string, text: string): string | undefined {
   const folders = resolve(path).toLowerCase().split(sep).slice(0, -1)
   const folder = folders.findLast((name) => PINNED_FOLDERS.includes(name))

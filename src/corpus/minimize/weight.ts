@@ -3,24 +3,27 @@ export interface CaseCost {
   readonly statements: number
 }
 
-/** The cost of preparing an empty schema, opening sessions and cleaning up, expressed in statements. */
+/** The cost of preparing an empty schema, opening sessions and cleaning up, measured in statements. */
 const OVERHEAD_STATEMENTS = 4
 
-/** A case only counts as slow if it took this many times longer than its number of statements suggests. */
+/** A case counts as slow only if it took this many times longer than its statement count suggests. */
 const SLOW_FACTOR = 4
 
-/** The number of statements, times 4, 16, ... for slow cases. Only large differences count, as times are noisy. */
+/**
+ * Weights each case by its statement count, multiplied by 4, 16 and so on for slow cases. Timings
+ * are noisy, so only large differences count.
+ */
 export function weightsOf(costs: readonly CaseCost[]): readonly number[] {
   const middle = middleMsEach(costs)
   return costs.map((cost) => expected(cost) * slowness(cost, middle))
 }
 
-/** Whether a case may count as slow, so that it is worth measuring it again. */
+/** Whether a case is close enough to slow that it is worth measuring again. */
 export function seemsSlow(cost: CaseCost, middleMs: number): boolean {
   return msEach(cost) >= (middleMs * SLOW_FACTOR) / 2
 }
 
-/** The time for each statement in the median case, in milliseconds; 0 without cases. */
+/** Returns the median time per statement across cases, in milliseconds, or 0 if there are no cases. */
 export function middleMsEach(costs: readonly CaseCost[]): number {
   const sorted = costs.map(msEach).sort((a, b) => a - b)
   return sorted[sorted.length >> 1] ?? 0

@@ -18,7 +18,7 @@ import {
   withDependents,
 } from './shapes.js'
 
-/** Removes columns. Each is removed from its table and from everything that uses it, as one candidate. */
+/** Removes columns. Each candidate removes a column from its table and from every statement that uses it. */
 export async function reduceColumns(search: Search, grammar: Grammar): Promise<void> {
   for (const { name } of shapesIn(parsedSteps(search.plan, grammar))) {
     const drop = columnDropper(search.plan, name, grammar)
@@ -76,7 +76,10 @@ function columnDropper(plan: Plan, name: string, grammar: Grammar) {
   const users = withDependents(name, shapes)
   return {
     columns: table.columns.map((column) => column.name),
-    /** Undefined if that would remove the last step, which shows the finding, or leave the column in a text for PostgreSQL. */
+    /**
+     * Returns undefined if this would remove the last step, which shows the finding, or leave the
+     * column in a PostgreSQL variant.
+     */
     without: (columns: readonly string[]) => {
       const drop = { table, users, names: new Set(columns) }
       const steps = plan.steps.map((step, index) => {
@@ -131,7 +134,7 @@ function statementEdits(statement: SyntaxNode, tree: SyntaxTree, drop: Drop): Pr
   return [...edits, ...values]
 }
 
-/** Removes columns from a CREATE TABLE, and the constraints that name them. */
+/** Removes columns from a CREATE TABLE, along with the constraints that name them. */
 function definitionEdits(create: SyntaxNode, tree: SyntaxTree, { names }: Drop): PruneEdits {
   const list = listIn(create)
   if (!list) return []

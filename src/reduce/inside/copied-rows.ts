@@ -7,7 +7,10 @@ import type { Search } from '../search.js'
 import { sweep } from '../sweep.js'
 import { withText } from '../with-text.js'
 
-/** Removes rows from the data of each COPY FROM STDIN, then columns from its list and from the data. */
+/**
+ * Removes rows from the data of each COPY FROM STDIN, then columns from both its column list and
+ * its data.
+ */
 export async function reduceCopiedRows(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const copied = copiedIn(search.plan, index)
@@ -43,7 +46,7 @@ function withRows(plan: Plan, index: number, rows: CopyPieces['rows']): Plan | u
   return copied && changed(plan, copied.statement, { copyData: copied.pieces.join(rows) })
 }
 
-/** The columns that are left out get their defaults. */
+/** The omitted columns get their default values. */
 function withColumns(plan: Plan, index: number, kept: readonly number[]): Plan | undefined {
   const copied = copiedIn(plan, index)
   if (!copied || kept.length === 0 || copied.statement.postgres !== undefined) return undefined
@@ -63,10 +66,10 @@ function changed(plan: Plan, statement: Statement, more: Partial<Statement>): Pl
   return mapStatements(plan, (one) => (one === statement || isSame(one)) && { ...one, ...more })
 }
 
-/** Fewer rows are removed with everything else that a list may lack. */
+/** Shorter INSERTs are left to the general removal of list items. */
 const ROWS_MIN = 100
 
-/** Most of them do not matter, and all later candidates are then short. */
+/** Removes rows from large INSERTs early. Most are irrelevant, and this keeps all later candidates short. */
 export async function reduceInsertedRows(search: Search): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const { plan } = search

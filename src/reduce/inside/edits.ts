@@ -1,7 +1,7 @@
 import { tokenize } from '../../sql/lexer.js'
 import { type TextEdit, withEdits } from '../../sql/text-edits.js'
 
-/** Applies the edits and normalises the spaces. */
+/** Applies the edits and normalizes whitespace. */
 export function edited(sql: string, edits: readonly TextEdit[]): string {
   const apart = edits.map((edit) => ({ ...edit, text: ` ${edit.text} ` }))
   return layOut(withEdits(sql, apart))
@@ -10,7 +10,7 @@ export function edited(sql: string, edits: readonly TextEdit[]): string {
 const NO_SPACE_BEFORE = /^(?:[,;)\].]|::)$/
 const NO_SPACE_AFTER = /^(?:[([.]|::)$/
 
-/** The text on one line without comments. No space is added between tokens that had none. */
+/** Formats SQL on one line without comments. Tokens that had no space between them stay adjacent. */
 export function layOut(sql: string): string {
   let text = ''
   let before = ''

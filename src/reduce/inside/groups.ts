@@ -6,11 +6,14 @@ import { treeGroups } from './tree-groups.js'
 
 export interface RemovableParts {
   readonly labels: readonly string[]
-  /** The text with only these parts, given by index; undefined if no text can be made. */
+  /** Returns the SQL with only the parts at these indices, or undefined if that is not possible. */
   textWith(kept: readonly number[]): string | undefined
 }
 
-/** If the grammar accepts the text, only texts that make sense are returned. */
+/**
+ * Lists the groups of removable parts in a statement. If the statement parses, the groups produce
+ * only well-formed SQL.
+ */
 export function groupsOf(sql: string, grammar: Grammar | undefined): readonly RemovableParts[] {
   const tree = grammar && parseText(sql, grammar)
   if (!grammar || !tree) return treeGroups({ sql, tokens: significantTokens(sql), statements: [] })

@@ -43,7 +43,7 @@ interface Found {
   readonly statement: SyntaxNode
 }
 
-/** Replaces each use of a view by its query, and removes the view. */
+/** Replaces each use of a view with its query, and removes the view. */
 function* withoutView(
   plan: Plan,
   { index, tree, statement }: Found,
@@ -61,7 +61,7 @@ function* withoutView(
   if (changed !== plan && changed) yield { ...changed, steps: changed.steps.toSpliced(index, 1) }
 }
 
-/** Replaces each use of a CTE by its query, and removes the WITH clause. */
+/** Replaces each use of a CTE with its query, and removes the WITH clause. */
 function* withoutCte(plan: Plan, { index, tree, statement }: Found): Generator<Plan> {
   for (const clause of nodesOf(statement, 'WithClause')) {
     const only = listIn(clause)?.children
@@ -79,7 +79,7 @@ function* withoutCte(plan: Plan, { index, tree, statement }: Found): Generator<P
   }
 }
 
-/** Only for a table that is filled by at most one INSERT. */
+/** Inlines a table's rows into the last statement. Applies only to a table filled by at most one INSERT. */
 function* withoutTable(
   plan: Plan,
   table: CreatedRelation,
@@ -102,7 +102,7 @@ function* withoutTable(
   }
 }
 
-/** The values are in the order of the table's columns. */
+/** Returns an INSERT's rows, with the values in the table's column order. */
 function rowsOf(index: number, tree: SyntaxTree, table: CreatedRelation) {
   const [statement, ...more] = tree.statements
   const values = statement && more.length === 0 ? insertedValues(statement, tree, table) : undefined
@@ -133,7 +133,10 @@ function readingRows(
   )
 }
 
-/** Replaces column names by values if the table has only one row: `SELECT c + 1 FROM t` becomes `SELECT 2 + 1`. */
+/**
+ * Replaces column names with values if the table has only one row: `SELECT c + 1 FROM t` becomes
+ * `SELECT 2 + 1`.
+ */
 function onlyRow(tree: SyntaxTree, table: CreatedRelation, rows: readonly (readonly string[])[]) {
   const [from, ...others] = tree.statements.flatMap((one) => nodesOf(one, 'FromClause'))
   const [row] = rows
@@ -178,14 +181,14 @@ function usesOf(tree: SyntaxTree, name: string): readonly SyntaxNode[] {
     })
 }
 
-/** A subquery with the alias that the table had there, or else with the table's name. */
+/** Gives a subquery the alias of the table reference that it replaces, or else the table's name. */
 function asSubquery(tree: SyntaxTree, use: SyntaxNode, query: string): string {
   const alias = nodeOf(use, 'TableAlias')
   const table = nodeOf(use, 'BaseTableName')
   return `${query} ${alias ? textOf(tree, alias) : table ? lastName(tree, table) : ''}`
 }
 
-/** Replaces EXECUTE by the prepared statement with its arguments filled in, and removes PREPARE and DEALLOCATE. */
+/** Replaces EXECUTE with the prepared statement and its arguments, and removes PREPARE and DEALLOCATE. */
 export async function inlinePrepared(search: Search, grammar: Grammar): Promise<void> {
   for (let wasInlined = true; wasInlined; ) {
     wasInlined = (await search.first(inlined(search.plan, grammar))) !== undefined
@@ -223,7 +226,7 @@ function withoutName(
   return { ...changed, steps: changed.steps.filter((_, index) => !gone.has(index)) }
 }
 
-/** The syntax node of a text with a single statement, if it has one of these kinds. */
+/** Returns the syntax node of a single-statement text if it matches one of these rules. */
 function onlyNode({ statements }: SyntaxTree, ...rules: readonly string[]): SyntaxNode | undefined {
   const [statement, ...more] = statements
   const node = statement?.children[0]

@@ -19,7 +19,10 @@ import { simplifyTypes } from './types.js'
 
 export type InsidePhase = (search: Search, grammar: Grammar | undefined) => Promise<void>
 
-/** The largest cuts come first, then names, so that the many small candidates do not depend on the original ones. */
+/**
+ * The largest removals come first, then renaming, so that the many small candidates do not depend
+ * on the original names.
+ */
 export const INSIDE_PHASES: readonly InsidePhase[] = [
   async (search) => void (await search.attempt(laidOut(search.plan))),
   (search) => reduceCopiedRows(search),
@@ -65,7 +68,10 @@ function laidOut(plan: Plan): Plan {
   )
 }
 
-/** Remembers the last result: a long text has thousands of places, and most of them stay as they are. */
+/**
+ * Caches the last result, because a long statement has thousands of positions to try and most leave
+ * it unchanged.
+ */
 function lastOnly<T>(compute: (sql: string) => T): (sql: string) => T {
   let last: { readonly sql: string; readonly result: T } | undefined
   return (sql) => {
@@ -87,7 +93,7 @@ async function reduceText(search: Search, index: number, grammar: Grammar | unde
   }
 }
 
-/** Replaces an expression, a query or a FROM item by one of its parts. */
+/** Replaces an expression, a query or a FROM item with one of its parts. */
 async function simplifyText(search: Search, index: number, grammar: Grammar): Promise<void> {
   const placesIn = lastOnly((sql) => {
     const tree = parseText(sql, grammar)
@@ -107,7 +113,7 @@ async function simplifyText(search: Search, index: number, grammar: Grammar): Pr
   }
 }
 
-/** A column, a row, a list item, a clause, a word. */
+/** Yields every single removal within a statement: a column, a row, a list item, a clause or a token. */
 export function* insideRemovals(plan: Plan, grammar: Grammar | undefined) {
   yield* copiedRowRemovals(plan)
   if (grammar) yield* columnRemovals(plan, grammar)
@@ -123,7 +129,7 @@ export function* insideRemovals(plan: Plan, grammar: Grammar | undefined) {
   }
 }
 
-/** Replaces `SELECT * FROM t` by `SELECT c FROM t` if c is the only column. */
+/** Replaces `SELECT * FROM t` with `SELECT c FROM t` if c is the only column. */
 async function nameColumns(search: Search, grammar: Grammar): Promise<void> {
   for (let index = search.plan.steps.length - 1; index >= 0; index -= 1) {
     const plan = named(search.plan, index, grammar)

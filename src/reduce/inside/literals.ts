@@ -17,7 +17,10 @@ interface Value {
   readonly simpler: readonly string[]
 }
 
-/** Becomes 0 or 1, '' or 'a', a plain date. Tries all at once, then halves, then each one. */
+/**
+ * Replaces literals with simple ones: 0 or 1, '' or 'a', or a plain date. Tries all together, then
+ * halves, then each one.
+ */
 export async function simplifyLiterals(search: Search): Promise<void> {
   for (let choice = 0, hasMore = true; hasMore; choice += 1) {
     const base = search.plan
@@ -43,8 +46,8 @@ function valuesOf({ steps }: Plan): readonly Value[] {
 }
 
 function valuesIn({ sql, postgres, params }: Statement, step: number): readonly Value[] {
-  if (/\brecursive\b/i.test(sql)) return [] // With other numbers a recursive query may never end.
-  // A separate PostgreSQL text would keep its literals. Parameters are shared by both texts.
+  if (/\brecursive\b/i.test(sql)) return [] // Different numbers could make the recursion endless.
+  // A PostgreSQL variant would keep its old literals, so only the shared parameters can change.
   const tokens = postgres === undefined ? tokenize(sql) : []
   const literals = tokens.map((token, at) => ({
     step,
@@ -68,10 +71,10 @@ function simplerLiterals(token: Token, tokens: readonly Token[], at: number): re
   return before(simplestText(type).map(quoteString), token.text)
 }
 
-/** So many tokens around a literal say of which type it is. */
+/** How many tokens around a literal are searched for its type. */
 const NEAR = 16
 
-/** Whether a number belongs to a type, such as `DECIMAL(18, 2)`, and is not a value. */
+/** Whether a number is a type parameter, as in `DECIMAL(18, 2)`, rather than a value. */
 function isOfType(tokens: readonly Token[], at: number): boolean {
   const text = tokens
     .slice(Math.max(0, at - NEAR), at)
@@ -80,13 +83,19 @@ function isOfType(tokens: readonly Token[], at: number): boolean {
   return /\b(?:decimal|numeric|dec|varchar|char|float|bit|time|timestamp)\s*\([\d\s,]*$/i.test(text)
 }
 
-/** The entries before `text` in a list that is sorted from simple to complex; all of them if it is not in the list. */
+/**
+ * Returns the entries before `text` in a list sorted from simple to complex, or all entries if
+ * `text` is not in the list.
+ */
 function before(list: readonly string[], text: string): readonly string[] {
   const at = list.indexOf(text)
   return at < 0 ? list : list.slice(0, at)
 }
 
-/** `DATE '...'`, `'...'::DATE`, `CAST('...' AS DATE)`; without a cast the previous word or empty. */
+/**
+ * Returns a literal's type from `DATE '...'`, `'...'::DATE` or `CAST('...' AS DATE)`. Without a
+ * cast, returns the previous word or an empty string.
+ */
 export function typeAround(tokens: readonly Token[], at: number): string {
   const near = tokens.slice(Math.max(0, at - NEAR), at + NEAR).filter(isSignificant)
   const here = near.findIndex(({ start }) => start === tokens[at]?.start)
@@ -120,15 +129,18 @@ function withValues(statement: Statement, values: readonly Value[], choice: numb
   return { ...statement, sql: texts.join(''), params }
 }
 
-/** Functions with an argument that says how many rows or characters there are. */
+/** Functions with an argument that sets a number of rows or characters. */
 const COUNTING = new Set(
   'RANGE GENERATE_SERIES REPEAT LEFT RIGHT SUBSTR SUBSTRING LPAD RPAD'.split(' '),
 )
 
-/** Smaller numbers are not worth the executions. */
+/** Bisecting smaller numbers is not worth the executions. */
 const COUNT_MIN = 16
 
-/** Hands over each of these tokens, with a function for the plan that has another text in its place. */
+/**
+ * Calls `shrink` for each token that `find` returns, passing a function that builds the plan with
+ * that token replaced.
+ */
 async function eachToken(
   search: Search,
   find: (sql: string) => readonly Token[],
@@ -149,10 +161,13 @@ async function eachToken(
   }
 }
 
-/** Finds the smallest number of rows or characters that still fails: it says which buffer or page is to blame. */
+/**
+ * Finds the smallest row or character count that still fails, which hints at the buffer or page
+ * size involved.
+ */
 export async function lowerCounts(search: Search): Promise<void> {
   await eachToken(search, countsIn, async (token, planWith) => {
-    // The literals were tried with 0 and 1 before.
+    // `simplifyLiterals` has already tried 0 and 1.
     let [enough, tooFew] = [Number(token.text), 1]
     while (enough - tooFew > 1) {
       const middle = Math.floor((enough + tooFew) / 2)
@@ -171,10 +186,10 @@ function countsIn(sql: string): readonly Token[] {
   })
 }
 
-/** A string with more characters than this is not shortened, because each character may cost an execution. */
+/** Longer strings are not shortened, because each character may cost an execution. */
 const LENGTH_MAX = 64
 
-/** Removes elements from the text of a list, and then characters from any text. */
+/** Removes elements from list literals, then characters from strings. */
 export async function shortenStrings(search: Search): Promise<void> {
   await eachToken(search, listsIn, async ({ text }, planWith) => {
     const elements = text.slice(2, -2).match(ELEMENT) ?? []
@@ -189,14 +204,17 @@ export async function shortenStrings(search: Search): Promise<void> {
   })
 }
 
-/** With one level of brackets. DuckDB refuses a candidate that was split in a wrong place. */
+/**
+ * Matches a list element with at most one level of brackets. If it splits wrongly, DuckDB just
+ * rejects the candidate.
+ */
 const ELEMENT = /(?:\[[^[\]]*\]|\{[^{}]*\}|[^,])+/g
 
 function listsIn(sql: string): readonly Token[] {
   return tokenize(sql).filter(({ text }) => text.startsWith("'[") && text.endsWith("]'"))
 }
 
-/** No dates, numbers and the like: a part of these is another value, not a simpler one. */
+/** Excludes dates, numbers and the like, whose substrings are different values rather than simpler ones. */
 function textsIn(sql: string): readonly Token[] {
   return tokenize(sql).filter(({ text }, at, tokens) => {
     const isText = text.startsWith("'") && !/^'[-+\d:.\s]*'$/.test(text)

@@ -17,7 +17,7 @@ const LETTERS = {
 } as const
 type NameKind = keyof typeof LETTERS
 
-/** Sessions become a, b, c; tables and views t, u, v; columns c, d, e. */
+/** Renames sessions to a, b, c, tables and views to t, u, v, and columns to c, d, e. */
 export async function renameAll(search: Search, grammar: Grammar | undefined): Promise<void> {
   await search.attempt(withSessionsRenamed(search.plan))
   if (!grammar) return
@@ -48,7 +48,7 @@ function sessionName(index: number): string {
   return index < 26 ? String.fromCharCode('a'.charCodeAt(0) + index) : `s${index}`
 }
 
-/** New names by old names, in lower case; only names that change. */
+/** Maps old lower-case names to new ones, omitting names that do not change. */
 function renamesOf(plan: Plan, grammar: Grammar): ReadonlyMap<string, string> {
   const defined = new Map<string, NameKind>()
   for (const tree of parsedSteps(plan, grammar).values()) {
@@ -102,7 +102,7 @@ const CREATED: Readonly<Record<string, NameKind>> = {
   CreateViewStmt: 'view',
 }
 
-/** Grammar rules that define a name, its kind, and the rules of the name in them. */
+/** Each entry has a grammar rule that defines a name, the name's kind, and the rules that hold the name. */
 const DEFINING: readonly (readonly [string, NameKind, ...string[]])[] = [
   ['PrepareStatement', 'other', 'Identifier'],
   ['AddColumnEntry', 'column', 'DottedIdentifier'],
@@ -115,7 +115,7 @@ function mayBeRenamed(name: string, defined: ReadonlyMap<string, NameKind>): boo
   return !defined.has(name) && !isKeyword(name) && !name.startsWith('${')
 }
 
-/** Names that occur in a statement's separate PostgreSQL text are kept, because that text is never changed. */
+/** Names in a statement's PostgreSQL variant are kept, because that text is never changed. */
 function namesInPostgres({ steps }: Plan): ReadonlySet<string> {
   const texts = steps.flatMap((step) =>
     step.kind === 'statement' ? [step.statement.postgres ?? ''] : [],
@@ -135,7 +135,7 @@ function namesIn({ steps }: Plan): ReadonlySet<string> {
   return names
 }
 
-/** The name in a token, in lower case. A string literal may contain a name, too. */
+/** Returns the lower-case name in a token. A string literal may also hold a name. */
 function nameOf({ kind, text }: Token): string | undefined {
   if (kind === 'word' || kind === 'quoted-identifier') return identifierName(text).toLowerCase()
   return kind === 'string' && /^'[A-Za-z_]\w*'$/.test(text)

@@ -2,7 +2,10 @@ import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
 import { charsOf, lastName, type TokenRange } from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
 
-/** Grammar rules whose name is that of a column. In other rules the same name is an alias, a table or a function. */
+/**
+ * Grammar rules that refer to a column. In other rules, the same name would be an alias, a table or
+ * a function.
+ */
 const NAMING = new Set([
   'ColumnReference',
   'ColumnName',
@@ -12,13 +15,13 @@ const NAMING = new Set([
 ])
 const NAME_LISTS = new Set(['ColumnIdList', 'ColumnList', 'NameList'])
 const CHAINS = new Set(['LogicalAndExpression', 'LogicalOrExpression'])
-/** Optional in the grammar, but the statement around them makes no sense without them. */
+/** Optional in the grammar, but the enclosing statement makes no sense without them. */
 const NEEDED = new Set(['TargetList', 'InsertColumnList', 'GroupByList'])
 
-/** The parts to cut out of a text, or `gone` if nothing of it remains. */
+/** The edits that remove parts of a text, or `gone` if nothing would remain. */
 export type PruneEdits = readonly TextEdit[] | 'gone'
 
-/** For each mention of a column it cuts the smallest list item, operand of AND or OR, or clause around it. */
+/** Removes the smallest list item, AND or OR operand, or clause around each mention of the given columns. */
 export function pruned(node: SyntaxNode, tree: SyntaxTree, names: ReadonlySet<string>): PruneEdits {
   return new Pruner(tree, names).prune(node, { inExpression: false })
 }
@@ -115,13 +118,13 @@ interface Parts {
   readonly kept: readonly SyntaxNode[]
 }
 
-/** Cuts the text between the parts that stay, except for the comma or word that separates them. */
+/** Removes the text between the kept parts, except for the comma or keyword that separates them. */
 function gaps({ whole, parts, kept }: Parts, tree: SyntaxTree): readonly TextEdit[] {
   const cuts: TextEdit[] = []
   const before = new Map(parts.map((part, index) => [part, parts[index - 1]]))
   let end = whole.start
   for (const [index, part] of kept.entries()) {
-    // Keeps the separator before the part, unless it is the first one that stays.
+    // Keep the separator before a part, unless it is the first kept part.
     const separator = before.get(part)?.end ?? part.start
     const from = index === 0 ? part.start : separator
     if (from > end) cuts.push({ ...charsOf(tree, { start: end, end: from }), text: '' })

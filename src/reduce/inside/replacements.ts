@@ -4,20 +4,20 @@ import type { TextEdit } from '../../sql/text-edits.js'
 
 export type Simplifications = readonly TextEdit[]
 
-/** The most inner parts that are tried as a replacement of one place. */
+/** The maximum number of subexpressions tried as replacements for one node. */
 const INNER_MAX = 6
 
-/** The rules for expressions in DuckDB's grammar, the weakest operators first. */
+/** The expression rules in DuckDB's grammar, from lowest to highest precedence. */
 const EXPRESSIONS = new Set([
   'Expression',
-  'ReservedColumnName', // Of `t.c` this is `c`.
+  'ReservedColumnName', // The `c` in `t.c`.
   ...`LambdaArrow LogicalOr LogicalAnd LogicalNot Is IsDistinctFrom Comparison BetweenInLike
     OtherOperator Bitwise Additive Multiplicative Exponentiation Collate AtTimeZone Prefix Base Single`
     .split(/\s+/)
     .map((level) => `${level}Expression`),
 ])
 
-/** Rules that may replace one another, so that an inner part can take the place of an outer one. */
+/** Sets of interchangeable rules: a node may be replaced with a descendant from the same set. */
 const FAMILIES: readonly ReadonlySet<string>[] = [
   EXPRESSIONS,
   new Set(['SelectStatementInternal', 'SelectSetOpChain', 'IntersectChain', 'SelectAtom']),
@@ -26,7 +26,10 @@ const FAMILIES: readonly ReadonlySet<string>[] = [
   new Set(['Statement', 'SelectStatement']),
 ]
 
-/** The places where a text may be simplified by replacing a part, not by removing one; outermost first. */
+/**
+ * Lists the nodes that can be simplified by replacement rather than removal, outermost first, each
+ * with its possible edits.
+ */
 export function placesOf(tree: SyntaxTree): readonly Simplifications[] {
   const seen = new Set<string>()
   const places: Simplifications[] = []
@@ -47,7 +50,7 @@ export function placesOf(tree: SyntaxTree): readonly Simplifications[] {
   return places
 }
 
-/** Replaces the query of an INSERT ... SELECT by constants, as many as it selects. */
+/** Replaces the query of an INSERT ... SELECT with one constant per selected column. */
 export function plainValues(tree: SyntaxTree): readonly TextEdit[] {
   return tree.statements
     .flatMap((statement) => nodesOf(statement, 'InsertValues'))
@@ -64,12 +67,12 @@ function values(node: SyntaxNode): readonly string[] {
   return [`VALUES (${Array.from({ length: count }, () => '0').join(', ')})`]
 }
 
-/** Any expression may be replaced by a constant. Literals are simplified elsewhere (literals.ts). */
+/** Any expression may be replaced with a constant. Literals are simplified in literals.ts instead. */
 function constants(node: SyntaxNode, tree: SyntaxTree): readonly string[] {
   return EXPRESSIONS.has(node.rule) && !isLiteral(node, tree) ? ['1', 'NULL'] : []
 }
 
-/** The inner parts that may replace this one, the smallest first. */
+/** Returns the descendants that may replace a node, smallest first. */
 function parts(node: SyntaxNode, tree: SyntaxTree, family: ReadonlySet<string>): readonly string[] {
   const size = ({ start, end }: TokenRange) => end - start
   const found = new Map<string, TokenRange>()

@@ -3,7 +3,10 @@ import { parseText, type SyntaxNode, type SyntaxTree } from '../../sql/peg/parse
 import { lastName, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js'
 import { layOut } from './edits.js'
 
-/** The grammar accepts the text, and it has gained nothing odd, such as `FROM t` for `SELECT * FROM t`. */
+/**
+ * Returns a predicate that accepts an edited text if it parses and has no new oddity, such as `FROM
+ * t` for `SELECT * FROM t`.
+ */
 export function sensibleAfter(before: SyntaxTree, grammar: Grammar): (text: string) => boolean {
   const known = new Set(oddities(before))
   const recursive = new Set(recursiveBodies(before))
@@ -36,7 +39,10 @@ function oddities(tree: SyntaxTree): readonly IsOdd[] {
   return ODDITIES.filter((isOdd) => tree.statements.some((one) => isOdd(one, tree)))
 }
 
-/** The bodies of recursive queries. They are not changed, because with any part missing they may never end. */
+/**
+ * Lists the bodies of recursive CTEs. They must not change, because removing any part could make
+ * the recursion endless.
+ */
 function recursiveBodies(tree: SyntaxTree): readonly string[] {
   return tree.statements
     .flatMap((statement) => nodesOf(statement, 'WithClause'))
@@ -45,13 +51,16 @@ function recursiveBodies(tree: SyntaxTree): readonly string[] {
     .map((body) => layOut(textOf(tree, body)))
 }
 
-/** Whether `VALUES (1)` is a statement of its own. */
+/** Whether the statement is a bare `VALUES (1)`. */
 function isBareValues(statement: SyntaxNode): boolean {
   if (statement.children[0]?.rule !== 'SelectStatement') return false
   return nodeOf(statement, 'SelectClause', 'ValuesClause')?.rule === 'ValuesClause'
 }
 
-/** `(1, )` is allowed, but no simplification. `VALUES ()` calls a table function in DuckDB. */
+/**
+ * Detects a trailing comma, as in `(1, )`, which is valid but not simpler. Also detects `VALUES
+ * ()`, which DuckDB reads as a table function call.
+ */
 function endsEarly(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
   return tokens.slice(statement.start, statement.end).some(({ text }, index, all) => {
     const next = all[index + 1]?.text
@@ -61,7 +70,10 @@ function endsEarly(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
   })
 }
 
-/** `"${schema:lake}".t` without its `.t` is a table that is called like a schema. */
+/**
+ * Detects a schema placeholder used as a table name, which results from removing the `.t` of
+ * `"${schema:lake}".t`.
+ */
 function namesTableAsPlace(statement: SyntaxNode, { tokens }: SyntaxTree): boolean {
   return tokens.slice(statement.start, statement.end).some(({ text }, index, all) => {
     const isOfTable = /^(?:table|into|from|update|exists|view)$/i.test(all[index - 1]?.text ?? '')
@@ -78,12 +90,12 @@ function isUneven(values: SyntaxNode): boolean {
   return new Set(rows).size > 1
 }
 
-/** Grammar rules that define names of their own, so that a name in them may not be a column of a table. */
+/** Grammar rules that bind their own names, so a name inside them need not be a table column. */
 const OWN_NAMES = ['SingleArrowPair', 'LambdaExpression', 'ListComprehensionExpression']
 /** Names that look like columns but are constants or pseudo-columns. */
 const CONSTANT = /^(?:current_|local|session_|user$|rowid$)/
 
-/** Whether a query without FROM names columns. */
+/** Whether a query without FROM refers to columns. */
 function selectsFromNothing(statement: SyntaxNode, tree: SyntaxTree): boolean {
   if (statement.children[0]?.rule !== 'SelectStatement') return false
   if (nodeOf(statement, 'FromClause', ...OWN_NAMES)) return false

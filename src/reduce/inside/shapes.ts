@@ -6,9 +6,9 @@ import { lastName, listIn, nodeOf, nodesOf, textOf } from '../../sql/peg/tree.js
 export interface CreatedRelation {
   readonly name: string
   readonly stepIndex: number
-  /** In the order of its CREATE TABLE; empty for a view and for CREATE TABLE ... AS. */
+  /** In definition order. Empty for a view and for CREATE TABLE ... AS. */
   readonly columns: readonly CreatedColumn[]
-  /** The names that occur in its defining query. */
+  /** The tables that its defining query reads. */
   readonly from: ReadonlySet<string>
 }
 
@@ -18,7 +18,7 @@ export interface CreatedColumn {
   readonly type: string
 }
 
-/** The syntax trees of a plan's steps, by step index. Steps that the grammar does not accept are missing. */
+/** Parses a plan's steps and returns the trees by step index, omitting steps that do not parse. */
 export function parsedSteps({ steps }: Plan, grammar: Grammar): ReadonlyMap<number, SyntaxTree> {
   const parsed = new Map<number, SyntaxTree>()
   for (const [index, step] of steps.entries()) {
@@ -49,7 +49,7 @@ function shapeOf(tree: SyntaxTree, create: SyntaxNode): Omit<CreatedRelation, 's
   }
 }
 
-/** The column that an element of CREATE TABLE defines; undefined for a constraint. */
+/** Returns the column that a CREATE TABLE element defines, or undefined for a constraint. */
 export function columnOf(tree: SyntaxTree, element: SyntaxNode): CreatedColumn | undefined {
   const definition = nodeOf(element, 'ColumnDefinition')
   const name = definition && nodeOf(definition, 'DottedIdentifier')
@@ -58,7 +58,7 @@ export function columnOf(tree: SyntaxTree, element: SyntaxNode): CreatedColumn |
   return { name: lastName(tree, name), type: type ? textOf(tree, type) : '' }
 }
 
-/** The table, and all views and tables that are made from it, directly or through others. */
+/** Returns a table and all views and tables derived from it, directly or indirectly. */
 export function withDependents(
   name: string,
   shapes: readonly CreatedRelation[],
@@ -73,13 +73,13 @@ export function withDependents(
   return names
 }
 
-/** The tables that a statement names; the one that it creates or changes comes first. */
+/** Lists the tables that a statement names, starting with the one that it creates or changes. */
 export function tablesOf(statement: SyntaxNode, tree: SyntaxTree): readonly string[] {
   const names = nodesOf(statement, 'BaseTableName', 'QualifiedName')
   return names.map((node) => lastName(tree, node))
 }
 
-/** The columns in the order of the INSERT, and the rows, each with one item for each column. */
+/** Returns an INSERT's columns in their written order, and the rows that have one value per column. */
 export function insertedValues(statement: SyntaxNode, tree: SyntaxTree, table: CreatedRelation) {
   const insert = nodeOf(statement, 'InsertStatement')
   if (!insert || tablesOf(insert, tree)[0] !== table.name) return undefined

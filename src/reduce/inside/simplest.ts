@@ -1,4 +1,7 @@
-/** Plain values first, then those that often cause errors in servers. DuckDB casts these texts to the type. */
+/**
+ * Plain values come first, then values that often trigger server bugs. DuckDB casts these strings
+ * to the type.
+ */
 const SIMPLEST: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^(?:double|float|real)/i, ['0', '1', '0.1', 'nan', 'inf', '-inf', '-0.0', '1e300']],
   [/^(?:dec|decimal|numeric)/i, ['0', '1', '0.1', '-0.1']],
@@ -28,13 +31,13 @@ const SIMPLEST: readonly (readonly [RegExp, readonly string[]])[] = [
 
 const OF_TEXTS = ['', 'a']
 
-/** The simplest values of a type as text; those of VARCHAR for an unknown type. */
+/** Returns a type's simplest values as text. An unknown type gets those of VARCHAR. */
 export function simplestText(type: string): readonly string[] {
   if (/\[\]\)?$/.test(type)) return ['[]', '[NULL]']
   return SIMPLEST.find(([pattern]) => pattern.test(type))?.[1] ?? OF_TEXTS
 }
 
-/** Whether every text is a value of the type. */
+/** Whether any string is a valid value of the type. */
 export function isTextual(type: string): boolean {
   return simplestText(type) === OF_TEXTS
 }

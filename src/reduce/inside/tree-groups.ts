@@ -5,13 +5,19 @@ import { edited } from './edits.js'
 import type { RemovableParts } from './groups.js'
 import { withoutItems } from './prune.js'
 
-/** In statements with more tokens than this, single tokens are not removed. */
+/** Individual tokens are not removed from statements with more tokens than this. */
 const TOKENS_MAX = 120
 
-/** Lists whose items cannot be removed on their own: the statement would no longer fit its table. */
+/**
+ * Lists whose items cannot be removed individually, because the statement would no longer match its
+ * table.
+ */
 const BOUND = new Set(['ValuesExpressions', 'InsertColumnList'])
 
-/** Outermost parts first. Some groups are empty, so that a group keeps its index after parts of it were removed. */
+/**
+ * Lists the groups of removable parts, outermost first. Empty groups are included, so that indices
+ * stay stable as parts are removed.
+ */
 export function treeGroups(tree: SyntaxTree): readonly RemovableParts[] {
   const { tokens, statements } = tree
   const groups = [statementGroup(tree)]
@@ -32,7 +38,7 @@ export function treeGroups(tree: SyntaxTree): readonly RemovableParts[] {
   return groups
 }
 
-/** A node with the rules that enclose it, the nearest last. */
+/** A node with its ancestors, nearest last. */
 interface Below {
   readonly node: SyntaxNode
   readonly parents: readonly SyntaxNode[]
@@ -55,7 +61,7 @@ function statementGroup(tree: SyntaxTree): RemovableParts {
   }
 }
 
-/** The parts at one depth that the grammar does not require, each with its keywords. */
+/** Groups the optional clauses at one depth, each with its keywords. */
 function clauseGroup(tree: SyntaxTree, level: readonly SyntaxNode[]): RemovableParts {
   const clauses = level.flatMap((node) => {
     if (node.kind === 'optional') return [node]
@@ -91,7 +97,7 @@ function itemGroup(
   parents: readonly SyntaxNode[],
 ): RemovableParts {
   const isBound = parents.slice(-2).some(({ rule }) => BOUND.has(rule)) || isInserted(parents)
-  // Columns are removed from a table and from everything that uses it at once, see columns.ts.
+  // A column must be removed from its table and all its uses together (see columns.ts).
   const items = isBound ? [] : list.children.filter((item) => !isColumn(item))
   const removable = new Set(items)
   const others = list.children.filter((item) => !removable.has(item))
@@ -120,7 +126,10 @@ function isColumn(item: SyntaxNode): boolean {
   )
 }
 
-/** The columns of `(VALUES (1, 2), (3, 4)) v(a, b)`. Those of an INSERT are removed with those of its table. */
+/**
+ * Groups the columns of `(VALUES (1, 2), (3, 4)) v(a, b)`. An INSERT's columns are instead removed
+ * along with its table's.
+ */
 function positionGroup(
   tree: SyntaxTree,
   values: SyntaxNode,

@@ -8,7 +8,7 @@ import { withText } from '../with-text.js'
 import { edited } from './edits.js'
 import { type CreatedRelation, columnOf, insertedValues, parsedSteps, shapesIn } from './shapes.js'
 
-/** From simple to complex, with a value of each. */
+/** Types from simple to complex, each with a sample value. */
 const PLAIN: readonly (readonly [type: string, value: string])[] = [
   ['INTEGER', '0'],
   ['VARCHAR', "''"],
@@ -20,7 +20,10 @@ const PLAIN: readonly (readonly [type: string, value: string])[] = [
   ['TIMESTAMP', "'2000-01-01 00:00:00'"],
 ]
 
-/** First with their values unchanged and then with simple ones; then the types in casts. */
+/**
+ * Tries simpler column types, first with the existing values and then with simple ones. Then tries
+ * simpler types in casts.
+ */
 export async function simplifyTypes(search: Search, grammar: Grammar): Promise<void> {
   for (const { name, columns } of shapesIn(parsedSteps(search.plan, grammar))) {
     for (const column of columns) {
@@ -80,7 +83,7 @@ function definitionEdits(
   return old ? [{ ...charsOf(tree, old), text: type }] : []
 }
 
-/** Replaces the values that are written to the column; NULL and DEFAULT stay. */
+/** Replaces the values written to the column, except NULL and DEFAULT. */
 function valueEdits(
   statement: SyntaxNode,
   tree: SyntaxTree,
