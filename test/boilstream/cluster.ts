@@ -7,7 +7,7 @@ import { passwordsOf } from '../unit/lab/pgwire/scram.js'
 import { Door, type DoorOptions } from './door.js'
 import { BoilStreamNode } from './node.js'
 
-/** A temporary login, as the server's web page gives one. */
+/** Temporary credentials, like those that the server's web page issues. */
 export const USER = 'user_8f3a'
 export const PASSWORD = 'temporary-password'
 
@@ -16,13 +16,14 @@ const CONNECTIONS_MAX = 100
 export interface BoilStreamOptions {
   readonly nodes?: number
   readonly connectionsMax?: number
-  /** After how many statements the search path changes. The logins take them in turn. */
+  /** After how many statements the search path changes. Logins cycle through these values. */
   readonly moments?: readonly number[]
 }
 
 /**
- * A server that behaves as BoilStream's documentation says, as far as that matters to goldeneye: real DuckDBs, real TLS. What
- * the documentation does not say is as in the lab. Undefined where openssl cannot make a certificate.
+ * Starts a stand-in that follows BoilStream's documentation wherever it matters to goldeneye, with
+ * real DuckDBs and real TLS. Undocumented behavior is the same as in the lab. Returns undefined if
+ * openssl cannot create a certificate.
  */
 export async function startBoilStream({
   nodes: count = 2,
@@ -68,26 +69,26 @@ interface Parts {
   readonly remove: () => void
 }
 
-/** The running cluster. A class because it owns servers. */
+/** The running cluster. It owns the servers, so call `close`. */
 export class BoilStream {
   constructor(
     readonly nodes: readonly BoilStreamNode[],
     private readonly parts: Parts,
-    /** The authority that clients may check the nodes by. */
+    /** The CA certificate with which clients can verify the nodes. */
     readonly rootCertificate: string,
   ) {}
 
-  /** `localhost:40001,localhost:40002`: each node by its own port. */
+  /** Each node's own address: `localhost:40001,localhost:40002`. */
   get hosts(): string {
     return this.parts.doors.map(({ port }) => `${CERTIFIED_HOST}:${port}`).join(',')
   }
 
-  /** One address for all nodes, each connection to the next one, with TLS from the first byte: releases before 0.10.26. */
+  /** One round-robin address for all nodes that requires direct TLS, as in releases before 0.10.26. */
   get gateway(): string {
     return `${CERTIFIED_HOST}:${this.parts.gateway.port}`
   }
 
-  /** Without the password, which is PASSWORD. */
+  /** The URL omits the password, which is PASSWORD. */
   url(database = 'memory', hosts = this.hosts): string {
     return `postgres://${USER}@${hosts}/${database}?sslmode=require`
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/boilstream.md'), 'utf8')
 
-/** The commands of docs/boilstream.md, as their arguments. */
+/** The commands in docs/boilstream.md, as argument lists. */
 export function documentedCommands(url: string): readonly (readonly string[])[] {
   return blocksOf('sh')
     .flatMap((block) => block.split('\n'))
@@ -11,7 +11,7 @@ export function documentedCommands(url: string): readonly (readonly string[])[] 
     .map((text) => text.split(' ').map((word) => word.replace('"$BOILSTREAM"', url)))
 }
 
-/** Its config file, for a cluster that is elsewhere. */
+/** The config file in docs/boilstream.md, with its URL replaced. */
 export function documentedConfig(url: string): string {
   return (blocksOf('json')[0] ?? '').replace(/"url": "[^"]*"/, `"url": "${url}"`)
 }

@@ -2,19 +2,19 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { createSecureContext, TLSSocket } from 'node:tls'
 
 export interface DoorOptions {
-  /** Where connections go, without TLS: one port, or several in turn. */
+  /** The plaintext ports to forward connections to, round robin. */
   readonly upstream: readonly number[]
   /** PEM. */
   readonly cert: string
   readonly key: string
-  /** What the client may begin with: the question for TLS, or TLS itself. */
+  /** Whether the client may start with an SSLRequest, or only with direct TLS. */
   readonly takes: 'both' | 'direct'
 }
 
 const SSL_REQUEST = Buffer.from([0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f])
 const TLS_HANDSHAKE = 0x16
 
-/** The way to one or several nodes over TLS. Nobody gets in without it. */
+/** A TLS-terminating proxy in front of one or more nodes. It rejects plaintext clients. */
 export class Door {
   private readonly sockets = new Set<Socket>()
   private turn = 0

@@ -4,10 +4,10 @@ import { LocalSession } from '../../src/lab/local/session.js'
 import { keepByteOrderMarks } from '../../src/targets/duckdb/node-api-fixes.js'
 import { BoilStreamSession, USER_SCHEMA } from './session.js'
 
-/** `memory` is there for everybody; the others are a user's lakes, of which one feeds topics. */
+/** `memory` is shared by all users. The others are a user's lakes, one of which feeds topics. */
 const DATABASES = ['memory', 'lake', 'lake__stream']
 
-/** What the server runs when it starts, as its default configuration has it: no setting changes afterwards. */
+/** The startup statements of the server's default configuration. Settings are locked afterwards. */
 const INITIALIZATION = [
   "SET GLOBAL TimeZone = 'UTC'",
   'SET threads = 1',
@@ -16,8 +16,8 @@ const INITIALIZATION = [
 ]
 
 /**
- * The search path of a session changes in the background of its login: before its first statement, or its second, or its
- * third. With that, what goldeneye has set is changed again.
+ * The server changes a session's search path in the background after login: before its first,
+ * second or third statement. That can overwrite what goldeneye has set.
  */
 export const MOMENTS: readonly number[] = [0, 1, 2]
 
@@ -25,7 +25,7 @@ export const MOMENTS: readonly number[] = [0, 1, 2]
 export class BoilStreamNode implements Engine {
   /** Statements that wrote into a lake. */
   readonly otherWrites: string[] = []
-  /** The most sessions that there were at once. */
+  /** The peak number of concurrent sessions. */
   sessionsMax = 0
   private readonly sessions = new Set<EngineSession>()
   private logins = 0
@@ -68,7 +68,7 @@ export class BoilStreamNode implements Engine {
     })
   }
 
-  /** What somebody finds who looks for tables and schemas: `main.orders`. */
+  /** Lists the node's tables and schemas by qualified name. */
   async things(): Promise<readonly string[]> {
     const connection = await this.instance.connect()
     const found = await connection.runAndReadAll(`

@@ -1,6 +1,7 @@
 import { PASSWORD, startBoilStream } from './cluster.js'
 
-/** `npx tsx test/boilstream/serve.ts`: the test server, to try the steps of docs/boilstream.md by hand. Ctrl-C ends it. */
+// Starts the test server for trying the steps of docs/boilstream.md manually. Run `npx tsx
+// test/boilstream/serve.ts`, and stop it with Ctrl-C.
 const cluster = await startBoilStream()
 if (!cluster) throw new Error('there is no openssl to make a certificate with')
 process.stdout.write(`export PGPASSWORD=${PASSWORD}

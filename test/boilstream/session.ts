@@ -2,10 +2,10 @@ import { EngineError, type EngineParameter, type EngineResult } from '../../src/
 import type { LocalSession } from '../../src/lab/local/session.js'
 import { PassingSession } from '../../src/lab/passing-session.js'
 
-/** The schema that the server makes for a user, and puts in front of the search path. */
+/** The schema that the server creates for a user and puts first in the search path. */
 export const USER_SCHEMA = 'user_1'
 
-/** DuckDB's databases, the lakes called what they are. */
+/** duckdb_databases(), with the simulated lakes reported as type ducklake. */
 const DATABASES = `(SELECT * REPLACE (CASE WHEN database_name LIKE 'lake%' THEN 'ducklake' ELSE type END AS type)
   FROM duckdb_databases())`
 
@@ -14,11 +14,11 @@ export interface SessionPlan {
   readonly database: string
   /** After how many statements the server changes the search path. */
   readonly movesAfter: number
-  /** Takes each statement that writes in another database than `memory`. */
+  /** Called for each statement that writes to a database other than `memory`. */
   readonly onOtherWrite: (sql: string) => void
 }
 
-/** A DuckDB session as BoilStream gives it to a user, as far as its documentation says how. */
+/** A DuckDB session that behaves as BoilStream's documentation describes. */
 export class BoilStreamSession extends PassingSession {
   private executed = 0
 
@@ -44,7 +44,7 @@ export class BoilStreamSession extends PassingSession {
     return super.execute(withLakes(sql), parameters)
   }
 
-  /** In the background of the login, so that it may happen between any two statements. */
+  /** The real server does this in the background after login, so it can happen between any two statements. */
   private async move(): Promise<void> {
     if (this.status() === 'E') return
     await this.inner.execute(`SET search_path = '${this.plan.database}.${USER_SCHEMA}'`, [])

@@ -9,18 +9,18 @@ import { MOMENTS } from './node.js'
 /** A busy machine takes ten times as long. */
 const PATIENT = { timeout: 600_000 }
 
-/** What a page can leave to its reader's patience, a test cannot: a few cases, or one type, are the same step. */
+/** Extra flags that shorten the documented commands to a few cases or one type. */
 const SHORT: Readonly<Record<string, readonly string[]>> = {
   run: ['--seed', '1', '--cases', '3', '--confirm', '1', '--reduce-budget', '1s'],
   probe: ['--type', 'DATE', '--quiet'],
 }
 
-/** For the commands that end before they have made anything. */
+/** A cluster shared by the tests whose commands exit before creating anything. */
 const shared = await startBoilStream()
 afterAll(() => shared?.close())
 if (!shared) process.stderr.write('SKIPPED: BoilStream; there is no openssl for a certificate\n')
 
-/** One of its own for a test; gone when it ends. */
+/** Starts a dedicated cluster that stops when the test ends. */
 async function cluster(moments = MOMENTS): Promise<BoilStream> {
   const started = await startBoilStream({ moments })
   if (!started) throw new Error('there was an openssl a moment ago')
@@ -30,8 +30,8 @@ async function cluster(moments = MOMENTS): Promise<BoilStream> {
 
 const thingsOn = ({ nodes }: BoilStream) => Promise.all(nodes.map((node) => node.things()))
 
-describe.skipIf(!shared)('on a server that behaves as BoilStream is documented', () => {
-  test('the steps of docs/boilstream.md work, and find nothing', PATIENT, async () => {
+describe.skipIf(!shared)("a server that behaves as BoilStream's documentation describes", () => {
+  test('the steps in docs/boilstream.md work and report no findings', PATIENT, async () => {
     const boilstream = await cluster()
     const before = await thingsOn(boilstream)
     const place = newPlace()
@@ -49,8 +49,8 @@ describe.skipIf(!shared)('on a server that behaves as BoilStream is documented',
     expect(await thingsOn(boilstream)).toEqual(before)
   })
 
-  test('its config file needs no flag', PATIENT, async () => {
-    // The last moment undoes what goldeneye has set, in every session.
+  test('the documented config file works without flags', PATIENT, async () => {
+    // The latest timing overwrites goldeneye's search path in every session.
     const boilstream = await cluster(MOMENTS.slice(-1))
     const place = newPlace()
     writeFileSync(join(place.folder, 'goldeneye.config.json'), documentedConfig(boilstream.url()))
@@ -65,7 +65,7 @@ describe.skipIf(!shared)('on a server that behaves as BoilStream is documented',
     expect(stdout).toContain('0 findings after 1 case')
   })
 
-  test.each(['lake', 'lake__stream'])('nothing is made in %s', PATIENT, async (database) => {
+  test.each(['lake', 'lake__stream'])('creates nothing in %s', PATIENT, async (database) => {
     const boilstream = shared as BoilStream
     const args = ['run', '--cases', '1', '--subject', boilstream.url(database)]
     const { code, stderr } = await goldeneye(newPlace(), args, { PGPASSWORD: PASSWORD })
@@ -77,7 +77,7 @@ describe.skipIf(!shared)('on a server that behaves as BoilStream is documented',
   test.each([
     { more: '', says: 'wants TLS from the first byte', next: 'sslnegotiation=direct' },
     { more: '&sslnegotiation=direct', says: 'leads to several servers', next: 'n1:5432,n2:5432' },
-  ])('one address for all nodes $says', PATIENT, async ({ more, says, next }) => {
+  ])('explains that the gateway address $says', PATIENT, async ({ more, says, next }) => {
     const boilstream = shared as BoilStream
     const url = boilstream.url('memory', boilstream.gateway) + more
     const args = ['run', '--cases', '1', '--subject', url, '--profile', 'boilstream']

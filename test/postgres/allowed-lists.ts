@@ -10,11 +10,11 @@ import { findPsql } from './psql.js'
 import type { Postgres } from './server.js'
 
 /*
- * What a new version of PostgreSQL brings is in none of these lists, and fails a test until somebody has decided: either
- * it is harmless, and goes into a list of src/targets/containment/, or it is not, and goes into one here.
+ * Anything that a new PostgreSQL version adds fails a test here until someone classifies it. If it is
+ * harmless, add it to an allowlist in src/targets/containment/. Otherwise add it to a list below.
  */
 
-/** An example of each statement that is sent to a server that others use. */
+/** An example of each statement that may be sent to a shared server. */
 const SENT: Readonly<Record<string, string>> = {
   ABORT: 'ABORT',
   'ALTER SCHEMA': 'ALTER SCHEMA s RENAME TO r',
@@ -74,19 +74,22 @@ const SENT: Readonly<Record<string, string>> = {
   WITH: 'WITH w AS (SELECT 1 AS a) SELECT a FROM w',
 }
 
-/** Statements that are not sent: of PostgreSQL's own, or about what belongs to the server. */
+/** Statements that are not sent, because they are PostgreSQL-only or affect server-wide objects. */
 const NOT_SENT =
   /^(?:(?:ALTER|CREATE|DROP) (?:ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|DOMAIN|EVENT TRIGGER|EXTENSION|FOREIGN \w+( \w+)?|FUNCTION|GROUP|INDEX|LANGUAGE|LARGE OBJECT|MATERIALIZED VIEW|OPERATOR( \w+)?|OWNED|POLICY|PROCEDURE|PUBLICATION|ROLE|ROUTINE|RULE|SERVER|STATISTICS|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH \w+|TRANSFORM|TRIGGER|TYPE|USER( MAPPING)?)|CALL|CLUSTER|COMMIT PREPARED|DO|GRANT|IMPORT FOREIGN SCHEMA|LISTEN|LOAD|LOCK|NOTIFY|PREPARE TRANSACTION|REASSIGN OWNED|REFRESH MATERIALIZED VIEW|REINDEX|REVOKE|ROLLBACK PREPARED|SECURITY LABEL|SELECT INTO|SET CONSTRAINTS|SET ROLE|SET SESSION AUTHORIZATION)$/
 
-/** Settings that a client can make for its session, and hardly any does. */
+/** Session settings that clients rarely use. */
 const REFUSED_SETTINGS =
   /^(?:backend_flush_after|backslash_quote|client_connection_check_interval|commit_siblings|cpu_\w+|createrole_self_grant|debug_\w+|default_statistics_target|effective_io_concurrency|enable_\w+|exit_on_error|file_copy_method|force_parallel_mode|geqo_\w+|gin_\w+|icu_validation_level|io_combine_limit|jit_\w+|local_preload_libraries|log_parameter_max_length_on_error|logical_decoding_work_mem|maintenance_io_concurrency|max_parallel_\w+|md5_password_warnings|min_parallel_\w+|parallel_\w+|password_encryption|recursive_worktable_factor|restrict_nonsystem_relation_kind|scram_iterations|stats_fetch_consistency|synchronize_seqscans|tcp_\w+|temp_buffers|temp_tablespaces|timezone_abbreviations|trace_\w+|track_\w+|vacuum_\w+|wal_\w+)$/
 
-/** Functions that PostgreSQL calls volatile and that no case needs. */
+/** Volatile PostgreSQL functions that no case needs. */
 const REFUSED_FUNCTIONS =
   /^(?:ri_fkey_\w+|\w+handler|\w+_handler|\w+_trigger(?:_column)?|amvalidate|bernoulli|binary_upgrade_\w+|brin_\w+|currtid2|cursor_to_xml\w*|dsnowball_\w+|gin_clean_pending_list|lo_\w+|loread|lowrite|pg_(?:try_)?advisory_\w+|pg_available_wal_summaries|pg_backup_\w+|pg_(?:safe_snapshot_)?blocking_pids|pg_cancel_backend|pg_clear_\w+|pg_(?:database_)?collation_actual_version|pg_control_\w+|pg_copy_\w+|pg_create_\w+|pg_current_\w+|pg_drop_\w+|pg_export_snapshot|pg_extension_config_dump|pg_get_\w+|pg_hba_file_rules|pg_ident_file_mappings|pg_import_\w+|pg_is_wal_replay_paused|pg_isolation_test_\w+|pg_jit_available|pg_last_\w+|pg_lock_status|pg_log_\w+|pg_logical_\w+|pg_ls_\w+|pg_nextoid|pg_notification_queue_usage|pg_notify|pg_partition_\w+|pg_prepared_xact|pg_promote|pg_read_\w+|pg_reload_conf|pg_replication_\w+|pg_restore_\w+|pg_rotate_\w+|pg_sequence_last_value|pg_show_\w+|pg_stat_\w+|pg_stop_\w+|pg_switch_wal|pg_sync_\w+|pg_tablespace_size|pg_terminate_backend|pg_wal_\w+|pg_xact_\w+|plpgsql_\w+|query_to_xml\w*|set_config|system|ts_rewrite|ts_stat|txid_\w+|unique_key_recheck)$/
 
-/** What the real PostgreSQL has is allowed on a server that others use, or refused on purpose. */
+/**
+ * Tests that every statement, setting and volatile function of PostgreSQL is allowed on a shared
+ * server or explicitly rejected.
+ */
 export function allowedLists(postgres: Postgres): void {
   const { host, port, user, database } = postgres.settings
   const firstColumn = async (text: string): Promise<readonly string[]> => {
@@ -102,7 +105,7 @@ export function allowedLists(postgres: Postgres): void {
     if (!psql) return skip('there is no psql')
     const help = psql.answer(`postgres://${user}@${host}:${port}/${database}`, '\\h')
     const [, ...lines] = help.split('\n')
-    // In two columns, the second of which begins where it does in the first line: "  ABORT      CREATE USER".
+    // The help has two columns. The first line shows where the second starts: "  ABORT      CREATE USER".
     const second = /^\s*\S+\s+/.exec(lines[0] ?? '')?.[0].length
     const all = lines
       .flatMap((line) => [line.slice(0, second).trim(), line.slice(second).trim()])
@@ -118,7 +121,7 @@ export function allowedLists(postgres: Postgres): void {
     expect(all.filter((name) => !(name in SENT) && isSent(`${name} x`))).toEqual([])
   })
 
-  test('settings of a session', async () => {
+  test('session settings', async () => {
     const names = await firstColumn("SELECT name FROM pg_settings WHERE context = 'user'")
     const refused = names.filter((name) =>
       settingRefusal(significantTokens(`SET ${name} = default`)),

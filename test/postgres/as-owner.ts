@@ -5,7 +5,7 @@ import type { Postgres } from './server.js'
 
 const CANCEL_GRACE_MS = 2000
 
-/** Sets up what a test needs and no plan may change, such as roles. Throws when the server refuses it. */
+/** Runs setup that plans are not allowed to do, such as creating roles. Throws if the server rejects it. */
 export async function asOwner({ settings }: Postgres, ...statements: string[]): Promise<void> {
   const node = new PgNode(settings, profileNamed('postgres'), CANCEL_GRACE_MS)
   try {

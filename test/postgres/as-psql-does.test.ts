@@ -11,7 +11,7 @@ import { findPsql, REFUSED } from './psql.js'
 import { scramVerifier } from './scram-verifier.js'
 import { type Postgres, startPostgres } from './server.js'
 
-/** What the server sees of a connection. */
+/** Describes the connection as the server sees it. */
 const SEEN = `SELECT concat_ws(' ', current_user, CASE WHEN ssl THEN 'TLS' ELSE 'plain' END,
   CASE WHEN inet_server_addr() IS NULL THEN 'socket' END,
   nullif(current_setting('work_mem'), '4MB'),
@@ -20,17 +20,17 @@ const SEEN = `SELECT concat_ws(' ', current_user, CASE WHEN ssl THEN 'TLS' ELSE 
 
 const PASSWORD = 'a+b %c:d\\e'
 
-/** Clients are asked for 4096 by default; some have a limit of their own. */
+/** A high SCRAM iteration count. The default is 4096, and some clients enforce a maximum. */
 const ITERATIONS = 150_000
 
 const LIMITS = { timeoutMs: 20_000, cancelGraceMs: 1000 }
 
 interface Way {
-  /** `{port}`, `{home}` and the like stand for what is known once the server runs. */
+  /** Placeholders such as `{port}` and `{home}` are filled in once the server is running. */
   readonly url: string
   readonly environment?: Readonly<Record<string, string>>
   readonly sees: string
-  /** The first psql that knows the parameter. */
+  /** The first psql major version that supports the parameter. */
   readonly psql?: number
 }
 
@@ -153,7 +153,7 @@ afterAll(async () => {
 })
 
 if ('reason' in postgres) test.skip(`connecting as psql does: ${postgres.reason}`)
-else describe('a connection is made as psql makes it', () => besidePsql(postgres))
+else describe('connects the same way as psql', () => besidePsql(postgres))
 
 function besidePsql(server: Postgres): void {
   const { settings, directory, certificate } = server

@@ -22,7 +22,10 @@ const SESSION_STATE = `SELECT
   (SELECT count(*) FROM pg_prepared_statements) AS prepared,
   (SELECT count(*) FROM pg_class WHERE relnamespace = pg_my_temp_schema()) AS temporary`
 
-/** Uses its own table, on a lasting connection and on new ones, during and after `work`. Throws at the first error. */
+/**
+ * Runs a bystander that uses its own table, on one long-lived connection and on new ones, during
+ * and after `work`. Throws at the first error.
+ */
 async function withBystander<T>(url: string, work: () => Promise<T>): Promise<T> {
   const client = new pg.Client(url)
   await client.connect()

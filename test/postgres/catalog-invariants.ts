@@ -8,10 +8,13 @@ import {
 import { corruptedCatalogs } from '../unit/oracles/catalog-invariants/corrupted-catalogs.js'
 import type { Postgres } from './server.js'
 
-/** Where the sound catalog is, as statements of a plan name it. */
+/** The valid catalog's schema, as a plan's statements name it. */
 const SCOPED = '"${schema:lake}".'
 
-/** Writes statements for PostgreSQL, as the workload does, with the types of the tables that they have created. */
+/**
+ * Translates statements for PostgreSQL as the workload does, tracking the types of the tables that
+ * they create.
+ */
 function translator(): (sql: string) => string {
   let tables: CreatedTables = new Map()
   return (sql) => {
@@ -22,7 +25,10 @@ function translator(): (sql: string) => string {
   }
 }
 
-/** Every invariant says the same of a catalog in PostgreSQL: sound, and broken in every way that we know. */
+/**
+ * Tests that the invariants give the same verdicts on a PostgreSQL catalog, both valid and with
+ * every known corruption.
+ */
 export function catalogInvariants({ settings }: Postgres): void {
   let client: pg.Client
   beforeAll(async () => {

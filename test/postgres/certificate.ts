@@ -1,16 +1,16 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 
-/** The one name that the certificate is for; a server that is reached by its address has another. */
+/** The only name in the certificate. Connecting by IP address does not match it. */
 export const CERTIFIED_HOST = 'localhost'
 
-/** A certificate that vouches for itself, so it is also the authority that a client has to know. */
+/** A self-signed certificate, which is also the CA that a client must trust. */
 export interface Certificate {
   readonly certificatePath: string
   readonly keyPath: string
 }
 
-/** Makes a certificate in a directory, good for two days. Undefined where openssl is missing or too old. */
+/** Creates a certificate that is valid for two days. Returns undefined if openssl is missing or too old. */
 export function makeCertificate(directory: string, name = 'server'): Certificate | undefined {
   const certificatePath = join(directory, `${name}.crt`)
   const keyPath = join(directory, `${name}.key`)

@@ -66,7 +66,7 @@ if (found.kind === 'none') {
       await cluster.stop()
     })
 
-    test('what is acknowledged is at once on both standbys', async () => {
+    test('acknowledged writes are immediately visible on both standbys', async () => {
       const [writer, ...readers] = await sessionsIn(target, 'leader', 'reader', 'reader')
       await send(writer as Session, 'CREATE TABLE t (a INTEGER)')
       for (let i = 1; i <= WRITES; i++) {
@@ -76,7 +76,7 @@ if (found.kind === 'none') {
       }
     })
 
-    test('of an unknown cluster the node that takes writes is found', async () => {
+    test('finds the primary of an unknown cluster', async () => {
       const endpoints = [...cluster.endpoints].reverse()
       const unknown = await openPgTarget({ ...TARGET, profile: 'generic', endpoints })
       onTestFinished(() => unknown.close())
@@ -85,7 +85,7 @@ if (found.kind === 'none') {
       expect(lineOf(await send(session as Session, 'CREATE TABLE t (a INTEGER)'))).toContain('I')
     })
 
-    test('a COMMIT whose wait for a standby is cancelled succeeds, and warns that it may be lost', async () => {
+    test('a COMMIT whose wait for a standby is canceled succeeds with a warning', async () => {
       const [writer, standby, other] = (await sessionsIn(target, 'leader', 1, 'leader')) as [
         Session,
         Session,
@@ -110,11 +110,11 @@ if (found.kind === 'none') {
         },
       ])
       expect(warningOfLoss(reply)).toEqual(reply.notices?.[0])
-      // The standby says what the warning means: it does not have the row.
+      // The warning is justified: the standby does not have the row.
       expect(lineOf(await send(standby, 'SELECT count(*) FROM t'))).toBe('SELECT [0], I')
     })
 
-    test('only a reader is on a standby, and it cannot write', async () => {
+    test('only reader sessions go to a standby, and they cannot write', async () => {
       const nodes = ['leader', 'follower', 'any', 'reader', 'reader'] as const
       const sessions = await sessionsIn(target, ...nodes)
       const where = await Promise.all(
@@ -140,7 +140,7 @@ if (found.kind === 'none') {
       ['read-only', 'on'],
       ['standby', 'on'],
       ['prefer-standby', 'on'],
-    ])('target_session_attrs=%s, with a standby in front', async (wanted, isReadOnly) => {
+    ])('target_session_attrs=%s with a standby listed first', async (wanted, isReadOnly) => {
       const [primary, standby] = cluster.endpoints as [ConnectionSettings, ConnectionSettings]
       const hosts = [standby, primary].map(addressOf).join(',')
       const url = `postgres://${primary.user}@${hosts}/postgres?target_session_attrs=${wanted}`
@@ -173,7 +173,7 @@ if (found.kind === 'none') {
       await cluster.stop()
     })
 
-    test('a standby that stands still is behind; read as caught up, its answer waits', async () => {
+    test('a paused standby returns stale data, unless the read waits for it to catch up', async () => {
       const [writer, stale] = (await sessionsIn(plain, 'leader', 1)) as [Session, Session]
       const waiting = await caughtUp.open(1, { schema: `goldeneye_cluster_${scopes}` })
       onTestFinished(() => waiting.close())

@@ -10,7 +10,7 @@ import { openSession } from './session.js'
 
 const SCOPE = { schema: 'goldeneye_copy_in' }
 
-/** What PostgreSQL stores of the data of a COPY is what the reference stores of it. */
+/** Tests that PostgreSQL and the reference store the same rows for the same COPY data. */
 export function copyIn(postgres: Postgres): void {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-copy-in-'))
   let target: DuckDBTarget
@@ -25,7 +25,7 @@ export function copyIn(postgres: Postgres): void {
     rmSync(directory, { recursive: true, force: true })
   })
 
-  describe.each(['simple', 'extended', 'pipeline'] as const)('delivery %s', (delivery) => {
+  describe.each(['simple', 'extended', 'pipeline'] as const)('protocol mode %s', (delivery) => {
     test.each(COPY_IN_CASES)('$name', async (copied) => {
       const sides = { subject: await openSession(postgres), reference }
       const played = await playCopy(sides, copied, delivery)

@@ -16,7 +16,7 @@ const firstPage = (fetchRows: number): Way => ({
   wire: { fetchRows, abandon: true },
 })
 
-/** Statements one after the other in one session, each with its answer in one line. */
+/** Runs statements in order in one session, and returns one line per statement with its reply. */
 async function play(
   session: Session,
   script: readonly (readonly [Way, string])[],
@@ -26,7 +26,7 @@ async function play(
   return lines
 }
 
-/** What PostgreSQL answers to each way of sending a statement. */
+/** Tests how PostgreSQL responds in each protocol mode. */
 export function deliveries(postgres: Postgres): void {
   test('a pipeline with one Sync is a transaction, and an error skips the rest of it', async () => {
     const session = await openSession(postgres)
@@ -59,7 +59,7 @@ export function deliveries(postgres: Postgres): void {
     `)
   })
 
-  test('a portal that a driver binds before a Sync is still there, also where its case has lost the BEGIN', async () => {
+  test('a portal bound before a Sync survives, even if the case has lost its BEGIN', async () => {
     const session = await openSession(postgres)
     const way: Way = { delivery: 'extended', wire: { messages: 'PDSBSE' } }
     expect(
@@ -77,7 +77,7 @@ export function deliveries(postgres: Postgres): void {
     ])
   })
 
-  test('a pipeline with a Sync for each statement goes on after an error', async () => {
+  test('a pipeline with one Sync per statement continues after an error', async () => {
     const session = await openSession(postgres)
     expect(
       await play(session, [
@@ -94,7 +94,7 @@ export function deliveries(postgres: Postgres): void {
     `)
   })
 
-  test('pages of a portal, and a portal that is left', async () => {
+  test('paged and abandoned portals', async () => {
     const session = await openSession(postgres)
     const three = 'SELECT * FROM generate_series(1, 3)'
     const insert = 'INSERT INTO t VALUES (1), (2), (3) RETURNING a'
@@ -218,7 +218,7 @@ export function deliveries(postgres: Postgres): void {
     `)
   })
 
-  test('a cancel while a statement runs', async () => {
+  test('cancels a running statement', async () => {
     const session = await openSession(postgres)
     const wire = { cancelAfterMs: 400 }
     expect(
@@ -242,7 +242,7 @@ export function deliveries(postgres: Postgres): void {
     `)
   })
 
-  test('a server process that is ended by its administrator', async () => {
+  test('a backend terminated by the administrator is a lost connection', async () => {
     const session = await openSession(postgres)
     const { outcomes } = await send(session, 'SELECT pg_terminate_backend(pg_backend_pid())')
     expect(outcomes).toEqual([

@@ -12,7 +12,7 @@ import { besideDuckDB, settingsOf } from './workload.js'
 
 const CASES = 5
 
-/** What drivers send was recorded on a PostgreSQL, so this one has to answer it. */
+/** The driver traffic was recorded on PostgreSQL, so a real PostgreSQL must handle it without mismatches. */
 export function recordedDrivers(postgres: Postgres): void {
   const opened = besideDuckDB(postgres)
   const supports = (one: Capability) => opened().profile.capabilities.has(one)

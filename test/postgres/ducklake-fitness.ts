@@ -18,9 +18,9 @@ async function needsOn(target: PgTarget): Promise<Needs> {
   }
 }
 
-/** PostgreSQL is what DuckLake keeps catalogs in, so it has everything but long names. */
+/** DuckLake is designed for PostgreSQL catalogs, so PostgreSQL meets every requirement except long names. */
 export function ducklakeFitness(postgres: Postgres): void {
-  test('nothing is missing, and the probe of a missing table fails its transaction', async () => {
+  test('meets all requirements, and probing a missing table aborts the transaction', async () => {
     const needs = await needsOn(await openTarget(postgres))
     expect(needs.filter(({ state }) => state === 'missing')).toEqual([])
     expect(needs.filter(({ state }) => state === 'other').map(({ seen }) => seen)).toEqual([
@@ -33,7 +33,7 @@ export function ducklakeFitness(postgres: Postgres): void {
     ])
   })
 
-  test('a role that may not read all of pg_catalog is told which setting helps', async () => {
+  test('suggests a setting if the role cannot read all of pg_catalog', async () => {
     const settings = { ...postgres.settings, database: 'unread' }
     await asOwner(postgres, 'CREATE ROLE unreading', 'CREATE DATABASE unread OWNER unreading')
     await asOwner(

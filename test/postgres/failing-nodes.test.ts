@@ -18,7 +18,7 @@ import { OWN_SERVER } from './session.js'
 
 const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
 
-/** Asks a node by a connection of its own. */
+/** Queries a node on a dedicated connection. */
 async function ask(settings: ConnectionSettings, sql: string): Promise<string> {
   const link = await PgLink.open(settings)
   try {
@@ -40,7 +40,7 @@ if (found.kind === 'none') {
   })
   afterAll(() => cluster.stop())
 
-  test('a paused leader does not hide the next one, and all end', async () => {
+  test('finds the new leader while the old one is paused', async () => {
     const [first, second] = cluster.endpoints as readonly [ConnectionSettings, ConnectionSettings]
     const pidOf = async (node: ConnectionSettings) =>
       (await ask(node, "SELECT pg_read_file('postmaster.pid')")).split('\n')[0]
@@ -67,7 +67,7 @@ if (found.kind === 'none') {
     expect(await next).toBe('n2')
   })
 
-  test('a standby that follows another primary is not healthy, also where it is ahead', async () => {
+  test('a standby that follows a different primary is unhealthy, even if it is ahead', async () => {
     const [first, ...others] = cluster.endpoints
     const target = await openPgTarget({
       ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER },

@@ -37,7 +37,7 @@ if (found.kind === 'none') {
   })
   afterAll(() => cluster.stop())
 
-  /** Sessions on the cluster with a fault, in a fresh schema with a few tables of a catalog. */
+  /** Opens sessions through a mutant's proxy, in a fresh schema with a few DuckLake catalog tables. */
   async function sessionsOf(mutant: MutantName, ...nodes: NodeChoice[]): Promise<Session[]> {
     const fault = await withFault(cluster.endpoints, mutant, (at) => at > 0)
     const { endpoints } = fault
@@ -81,7 +81,7 @@ if (found.kind === 'none') {
       expect(lineOf(await send(one, 'SELECT * FROM ducklake_snapshot'))).toBe('SELECT [1; 2; 4], I')
     })
 
-    test('lost-race-answered-ok: the loser is told of a success, and reads on', async () => {
+    test('lost-race-answered-ok: the loser sees a success and can keep reading', async () => {
       const [winner, loser] = (await sessionsOf('lost-race-answered-ok', 'leader', 'leader')) as [
         Session,
         Session,
@@ -108,7 +108,7 @@ if (found.kind === 'none') {
       ])
     })
 
-    test('closes-at-commit: every second commit is done, or is not, and nobody is told', async () => {
+    test('closes-at-commit: every second commit loses its connection, whether or not it was applied', async () => {
       const [one, other] = (await sessionsOf('closes-at-commit', 'leader', 'leader')) as [
         Session,
         Session,
@@ -134,7 +134,7 @@ if (found.kind === 'none') {
       ])
     })
 
-    test('older-snapshot-served: a standby goes back once', async () => {
+    test('older-snapshot-served: a standby returns an older snapshot once', async () => {
       const [writer, reader] = (await sessionsOf('older-snapshot-served', 'leader', 'reader')) as [
         Session,
         Session,
@@ -165,7 +165,7 @@ if (found.kind === 'none') {
   test.each([
     ['snapshot-key-not-held', 'error 23505, I'],
     ['no-primary-keys', 'INSERT 1, I'],
-  ] as const)('%s: which keys are held', async (mutant, other) => {
+  ] as const)('%s: which primary keys are enforced', async (mutant, other) => {
     const [one] = (await sessionsOf(mutant, 'leader')) as [Session]
     const insert = (table: string) => [1, 1].map((id) => `INSERT INTO ${table} VALUES (${id})`)
     await all(one, ['CREATE TABLE ducklake_schema (schema_id BIGINT PRIMARY KEY)'])
@@ -173,7 +173,7 @@ if (found.kind === 'none') {
     expect(await all(one, insert('ducklake_schema'))).toEqual(['INSERT 1, I', other])
   })
 
-  test('lost-race-answered-ok: a whole batch as one text', async () => {
+  test('lost-race-answered-ok: a whole batch in one query', async () => {
     const [winner, loser] = (await sessionsOf('lost-race-answered-ok', 'leader', 'leader')) as [
       Session,
       Session,
@@ -189,7 +189,7 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
     expect(await all(loser, [count('ducklake_table_stats')])).toEqual(['SELECT [0], I'])
   })
 
-  test('changes-row-lost: only of a long batch, wherever the row stands in it', async () => {
+  test('changes-row-lost: loses the row only in a long batch', async () => {
     const [one] = (await sessionsOf('changes-row-lost', 'leader')) as [Session]
     const changes = (id: number) => `INSERT INTO ducklake_snapshot_changes VALUES (${id})`
     const other = 'INSERT INTO ducklake_table_stats VALUES (1, 1), (2, 2)'
@@ -226,7 +226,7 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
     expect(await all(other, ['SELECT 1'], 'copy')).toEqual(['error 0A000, I'])
   })
 
-  test('what a fault is not about passes as it is', async () => {
+  test('a mutant passes unrelated traffic through unchanged', async () => {
     const texts = ["SELECT i, repeat('x', i) FROM generate_series(1, 3) AS s(i)", 'SELECT 1/0', '']
     const lines = async (session: Session) => {
       const pages = { delivery: 'extended', wire: { fetchRows: 2 } } as const
@@ -246,7 +246,7 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
     expect(await lines(bent)).toEqual(await lines(plain))
   })
 
-  test('a cancel reaches the server, and an ended fault lets nobody wait', async () => {
+  test('forwards cancel requests, and stopping the proxy releases waiting clients', async () => {
     const [one, other] = (await sessionsOf('closes-at-commit', 'leader', 'leader')) as [
       Session,
       Session,

@@ -6,9 +6,9 @@ import { asOwner } from './as-owner.js'
 import type { Postgres } from './server.js'
 import { openTarget } from './session.js'
 
-/** A server's log is read by others: goldeneye connects there like everybody else. */
+/** Operators read the server's log, so goldeneye must connect as cleanly as any other client. */
 export function leftInLog(postgres: Postgres): void {
-  test('connecting leaves no complaint in the log of the server', async () => {
+  test("connecting leaves no errors in the server's log", async () => {
     const folder = join(postgres.directory, 'data', 'log')
     const mark = async (name: string) => {
       await asOwner(postgres, `DO $$ BEGIN RAISE LOG '${name}'; END $$`)

@@ -15,7 +15,7 @@ const WAYS: Readonly<Record<string, Pick<Statement, 'delivery' | 'wire'>>> = {
   'binary both ways': { delivery: 'pipeline', wire: { parameters: 'binary', results: 'binary' } },
 }
 
-/** Parameters are in the text that DuckDB casts to their type, and PostgreSQL answers with the values that it got. */
+/** Tests that PostgreSQL echoes the intended values for parameters given in DuckDB's text format. */
 export function parameters(postgres: Postgres): void {
   const session = sharedSession(postgres)
   const scalars = TYPE_VALUES.filter(({ duck }) => !duck.endsWith(']'))
@@ -27,7 +27,7 @@ export function parameters(postgres: Postgres): void {
       const cells = [...canonicalValues(values), null]
       const params = cells.map((cell) => ({ type: values.duck, text: duckdbTextOf(cell, type) }))
       const columns = params.map((_, i) => `CAST($${i + 1} AS ${values.postgres}) AS c${i}`)
-      // Else it would be sent as text in each of the ways.
+      // Without a binary form, every mode would fall back to text.
       for (const { text } of params) expect(pgBinaryParameter(values.duck, text)).toBeDefined()
       for (const [name, way] of Object.entries(WAYS)) {
         const { outcomes } = await send(session(), `SELECT ${columns}`, { params, ...way })
@@ -37,7 +37,7 @@ export function parameters(postgres: Postgres): void {
   )
 }
 
-/** The canonical cells of the only row, or what came in its place. */
+/** The canonical cells of the single row, or the outcome itself if there are no rows. */
 function rowOf(outcome: Outcome | undefined, type: DuckType): unknown {
   if (outcome?.kind !== 'rows') return outcome
   const { columns, rows } = outcome

@@ -10,13 +10,13 @@ import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target
 import { type Sides, tryPlan } from '../../src/trial/trial.js'
 import type { Postgres } from './server.js'
 
-/** Values of every type that a catalog has, among them what COPY in text would have to escape. */
+/** Values of every type that a catalog uses, including some that a text COPY must escape. */
 const VALUES = `SELECT CAST(1 AS BIGINT) AS a, 'we''ird \\\\ "s' AS b, TRUE AS c, CAST(NULL AS BIGINT) AS d,
   CAST('01a202d7-0000-7000-8000-000000000001' AS UUID) AS e,
   CAST('2026-01-01 00:00:00.000001+00' AS TIMESTAMPTZ) AS f, CAST(-7 AS INTEGER) AS g,
   CAST('NaN' AS DOUBLE PRECISION) AS h, CAST('2026-02-28' AS DATE) AS i`
 
-/** A statement that each side gets in its own words, and rows that come as a COPY in binary. */
+/** Tests statements that have a separate PostgreSQL variant, and results fetched with a binary COPY. */
 export function postgresWords({ settings }: Postgres): void {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-words-'))
   let sides: Sides
@@ -45,7 +45,7 @@ export function postgresWords({ settings }: Postgres): void {
     return trial.verdicts[0]?.verdict
   }
 
-  test('are sent in place of the others', async () => {
+  test('replace the DuckDB form of a statement', async () => {
     const create = statement('CREATE TABLE t (a UHUGEINT)', {
       postgres: 'CREATE TABLE t (a VARCHAR)',
     })
@@ -60,7 +60,7 @@ export function postgresWords({ settings }: Postgres): void {
     expect(await verdictOf(create, other, read)).toMatchObject({ mismatch: 'value' })
   })
 
-  test('a COPY in binary has the rows of its query', async () => {
+  test("a binary COPY returns its query's rows", async () => {
     const copy = { delivery: 'copy', wire: { results: 'binary' } } as const
     expect(await verdictOf(statement(VALUES, copy))).toMatchObject({ kind: 'agree' })
     const wrong = { ...copy, postgres: VALUES.replace('-7', '-8') }

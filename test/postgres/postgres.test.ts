@@ -19,7 +19,7 @@ import { unknownEndpoint } from './unknown-endpoint.js'
 import { wireOracle } from './wire-oracle.js'
 import { workload } from './workload.js'
 
-/** One server for all of them. */
+/** One server for all of these tests. */
 const postgres = await startPostgres()
 
 if ('reason' in postgres) {
@@ -29,22 +29,22 @@ if ('reason' in postgres) {
   afterAll(() => postgres.stop())
   describe(`PostgreSQL ${postgres.major}`, () => {
     describe('protocol states', () => protocolStates(postgres))
-    describe('deliveries', () => deliveries(postgres))
+    describe('protocol modes', () => deliveries(postgres))
     describe('COPY FROM STDIN', () => copyIn(postgres))
     describe('types', () => types(postgres))
     describe('parameters', () => parameters(postgres))
     describe('the type matrix', () => typeMatrix(postgres))
-    describe('the oracle wire', () => wireOracle(postgres))
-    describe('the workload protocol-states', () => workload(postgres))
-    describe('what drivers were recorded to send', () => recordedDrivers(postgres))
-    describe('the workload typed-mutations', () => typedChanges(postgres))
-    describe('an endpoint that nobody named', () => unknownEndpoint(postgres))
-    describe("PostgreSQL's words", () => postgresWords(postgres))
-    describe('the invariants of a catalog', () => catalogInvariants(postgres))
-    describe('what is sent to a server of others', () => allowedLists(postgres))
+    describe('the wire oracle', () => wireOracle(postgres))
+    describe('the protocol-states workload', () => workload(postgres))
+    describe('recorded driver traffic', () => recordedDrivers(postgres))
+    describe('the typed-mutations workload', () => typedChanges(postgres))
+    describe('an endpoint without a profile', () => unknownEndpoint(postgres))
+    describe('PostgreSQL variants', () => postgresWords(postgres))
+    describe('catalog invariants', () => catalogInvariants(postgres))
+    describe('allowlists for shared servers', () => allowedLists(postgres))
     describe('as a DuckLake catalog', () => ducklakeFitness(postgres))
-    describe('its logs', () => serverLogs(postgres))
+    describe('importing server logs', () => serverLogs(postgres))
     describe('TLS and passwords', () => secureConnections(postgres))
-    describe('what it logs of clients', () => leftInLog(postgres))
+    describe('connection errors in the server log', () => leftInLog(postgres))
   })
 }

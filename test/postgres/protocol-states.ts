@@ -3,16 +3,16 @@ import type { Session } from '../../src/model/target.js'
 import type { Postgres } from './server.js'
 import { lineOf, openSession, openSessions, send } from './session.js'
 
-/** Statements one after the other in one session, each with its answer in one line. */
+/** Runs statements in order in one session, and returns one line per statement with its reply. */
 async function play(session: Session, texts: readonly string[]): Promise<readonly string[]> {
   const lines: string[] = []
   for (const text of texts) lines.push(`${text} -> ${lineOf(await send(session, text))}`)
   return lines
 }
 
-/** What PostgreSQL answers where the protocol has states: the facts that the profile `postgres` rests on. */
+/** Tests PostgreSQL's protocol state transitions, on which the `postgres` profile is based. */
 export function protocolStates(postgres: Postgres): void {
-  test('every error fails a transaction, whose COMMIT is a ROLLBACK without an error', async () => {
+  test('any error aborts a transaction, and its COMMIT then rolls back without an error', async () => {
     const session = await openSession(postgres)
     expect(
       await play(session, [
@@ -80,7 +80,7 @@ export function protocolStates(postgres: Postgres): void {
     `)
   })
 
-  test('a prepared statement whose table changed is refused', async () => {
+  test('rejects a prepared statement whose table has changed', async () => {
     const session = await openSession(postgres)
     await send(session, 'CREATE TABLE t (a INTEGER)')
     await send(session, 'INSERT INTO t VALUES (7)')
@@ -91,7 +91,7 @@ export function protocolStates(postgres: Postgres): void {
     expect(await again()).toBe('error 0A000, I')
   })
 
-  test('a cancel reaches what runs, and nothing else', async () => {
+  test('a cancel affects only the running statement', async () => {
     const [session, other] = (await openSessions(postgres, 2)) as [Session, Session]
     await session.cancel()
     expect(lineOf(await send(session, 'SELECT 1'))).toBe('SELECT [1], I')

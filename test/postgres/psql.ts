@@ -7,7 +7,7 @@ export const REFUSED = 'refused'
 
 export interface Psql {
   readonly major: number
-  /** The one value that a query gives there, or REFUSED. */
+  /** Runs a query with psql and returns its single value, or REFUSED. */
   readonly answer: (
     url: string,
     query: string,
@@ -15,7 +15,7 @@ export interface Psql {
   ) => string
 }
 
-/** Among the server's programs, or on the PATH: the package of npm has none. */
+/** Looks for psql next to the server binaries, then on the PATH. The npm package does not include it. */
 export function findPsql(): Psql | undefined {
   const found = findPostgres({ path: process.env.PATH })
   const own = found.kind === 'found' ? join(found.directory, 'psql') : ''

@@ -1,6 +1,9 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto'
 
-/** What PostgreSQL keeps of a password (RFC 5803). Before version 16 this is the only way to have another number of iterations. */
+/**
+ * Builds the verifier that PostgreSQL stores for a password (RFC 5803). Before version 16, this is
+ * the only way to change the iteration count.
+ */
 export function scramVerifier(password: string, iterations: number): string {
   const salt = randomBytes(16)
   const salted = pbkdf2Sync(password, salt, iterations, 32, 'sha256')

@@ -12,7 +12,7 @@ import { openTarget, send } from './session.js'
 
 const PASSWORD = 'pä$$ wörd'
 
-/** The client's ways through TLS and SCRAM-SHA-256, against a server that demands both of one user. */
+/** Tests TLS and SCRAM-SHA-256 against a server that requires both for one user. */
 export function secureConnections(postgres: Postgres): void {
   const { certificate } = postgres
   if (!certificate) {
@@ -29,7 +29,7 @@ export function secureConnections(postgres: Postgres): void {
   beforeAll(() => asOwner(postgres, `CREATE ROLE ${SEALED_USER} LOGIN PASSWORD '${PASSWORD}'`))
   const address = `${CERTIFIED_HOST}:${sealed.port}`
 
-  /** How the connection is secured, as the server sees it, or why there is none. */
+  /** Returns the connection's user and TLS state as the server sees them, or the connection error. */
   async function connect(settings: Partial<ConnectionSettings>): Promise<unknown> {
     try {
       const target = await openTarget(postgres, { endpoints: [{ ...sealed, ...settings }] })
@@ -49,39 +49,39 @@ export function secureConnections(postgres: Postgres): void {
     { sslMode: 'require' },
     { sslMode: 'verify-ca', sslRootCert, host: '127.0.0.1' },
     { sslMode: 'verify-full', sslRootCert },
-  ])('a connection with sslmode $sslMode', async (settings) => {
+  ])('connects with sslmode $sslMode', async (settings) => {
     expect(await connect(settings)).toBe('sealed t TLSv1.3')
   })
 
-  test('without TLS it is told to use it', async () => {
+  test('explains that the server requires TLS', async () => {
     expect(await connect({ sslMode: 'disable' })).toBe(`${address} demands TLS.`)
   })
 
-  test('a wrong password', async () => {
+  test('explains a wrong password', async () => {
     const refused = `${address} refuses the password of user "sealed".`
     expect(await connect({ sslMode: 'require', password: 'wrong' })).toBe(refused)
   })
 
-  test('a certificate that nobody vouches for', async () => {
+  test('rejects an untrusted self-signed certificate', async () => {
     expect(await connect({ sslMode: 'verify-full' })).toMatch(
       /^The certificate of localhost:\d+ is not trusted: self-signed certificate\.$/,
     )
   })
 
-  test("another authority's certificate", async () => {
+  test('rejects a certificate from a different CA', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'goldeneye-certificate-'))
     onTestFinished(() => rmSync(directory, { recursive: true }))
     const other = makeCertificate(directory)?.certificatePath
     expect(await connect({ sslMode: 'verify-ca', sslRootCert: other })).toMatch(/is not trusted/)
   })
 
-  test('a certificate for another name', async () => {
+  test('rejects a certificate for a different host name', async () => {
     expect(await connect({ sslMode: 'verify-full', sslRootCert, host: '127.0.0.1' })).toMatch(
       /^The certificate of 127\.0\.0\.1:\d+ is not trusted: .*altnames/,
     )
   })
 
-  test('a statement of a TLS session can be cancelled', async () => {
+  test('cancels a statement in a TLS session', async () => {
     const target = await openTarget(postgres, { endpoints: [{ ...sealed, sslMode: 'require' }] })
     const session = await target.open('any', { schema: 'goldeneye_x' })
     const { outcomes } = await session.send(
@@ -94,7 +94,7 @@ export function secureConnections(postgres: Postgres): void {
   test.each([
     { protocols: ['postgresql'], expected: 'goldeneye f' },
     { protocols: ['http/1.1'], expected: /offers TLS, and then there is none: / },
-  ])('TLS from the first byte, to a server that speaks $protocols', async (one) => {
+  ])('direct TLS to a server that offers $protocols', async (one) => {
     const port = await startDirect(postgres, certificate, one.protocols)
     const { user } = postgres.settings
     const direct = { port, user, sslMode: 'verify-full', sslNegotiation: 'direct' } as const
@@ -102,7 +102,7 @@ export function secureConnections(postgres: Postgres): void {
   })
 }
 
-/** A server in front of PostgreSQL that asks nobody whether TLS is wanted, as PostgreSQL 17 does it. */
+/** Starts a proxy in front of PostgreSQL that accepts direct TLS, as PostgreSQL 17 does. */
 async function startDirect(
   { settings }: Postgres,
   { certificatePath, keyPath }: Certificate,

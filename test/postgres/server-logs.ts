@@ -6,11 +6,11 @@ import { type LoadedCase, loadCase } from '../../src/cases/import/load.js'
 import { statementsOf } from '../../src/model/plan.js'
 import type { Postgres } from './server.js'
 
-/** The last text that is logged, so that the log is whole when it is there. */
+/** The last statement sent. Once it appears, the log is complete. */
 const LAST = "SELECT 'the log ends here'"
 const TEXT = "INSERT INTO logged\nVALUES (1, 'it''s, \"quoted\"')"
 
-/** What two clients sent is read back from the logs that PostgreSQL itself has written of it. */
+/** Tests that two clients' statements can be imported from the logs that PostgreSQL wrote. */
 export function serverLogs(postgres: Postgres): void {
   const { host, port, user, database } = postgres.settings
   const folder = join(postgres.directory, 'data', 'log')
@@ -41,7 +41,7 @@ export function serverLogs(postgres: Postgres): void {
   })
 
   const formats = postgres.major < 15 ? ['.csv'] : ['.csv', '.json']
-  test.each(formats)('%s: texts, sessions, parameters and errors', async (format) => {
+  test.each(formats)('%s: imports statements, sessions, parameters and errors', async (format) => {
     const { case: logged, skipped } = await loadCase(logOf(folder, format))
     const steps = logged.plan.steps.flatMap((step) =>
       step.kind === 'statement' ? [{ session: step.session, ...step.statement }] : [],
@@ -65,7 +65,7 @@ export function serverLogs(postgres: Postgres): void {
       ['two', 'simple', 'SELEC 1', 'parser'],
       ['two', 'simple', LAST, undefined],
     ])
-    // The tests before these have their errors in the log.
+    // The log also contains errors from earlier tests.
     const examples = skipped.flatMap((skip) => skip.examples)
     expect(examples.filter((text) => text.includes('logged'))).toEqual([])
   })
@@ -85,7 +85,7 @@ function logOf(folder: string, format: string): string {
   return join(folder, name ?? `there is no log${format}`)
 }
 
-/** The logs are written by a process of their own, which is a little behind. */
+/** Waits for the logging collector, a separate process that lags slightly. */
 async function untilLogged(folder: string): Promise<void> {
   const isThere = (file: string) => readFileSync(join(folder, file), 'utf8').includes(LAST)
   const written = () => readdirSync(folder).filter((file) => /\.(?:csv|json)$/.test(file))

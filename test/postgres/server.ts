@@ -15,30 +15,30 @@ import {
 import { freePorts } from '../../src/targets/processes/free-ports.js'
 import { type Certificate, makeCertificate } from './certificate.js'
 
-/** A port that was free may be taken by the time the server asks for it. */
+/** A free port may be taken before the server binds it, so startup is retried. */
 const STARTS_MAX = 3
 
-/** A user that is let in over TLS only, and with its password. A test creates it. */
+/** A user that must connect with TLS and a password. Tests create the role. */
 export const SEALED_USER = 'sealed'
 
-/** A running PostgreSQL of this test's own. */
+/** A running PostgreSQL that belongs to this test. */
 export interface Postgres {
   readonly major: number
-  /** Everything of it; gone once it has stopped. */
+  /** Holds all of the server's files, and is removed when it stops. */
   readonly directory: string
-  /** As its owner, without TLS and password. */
+  /** Connects as the owner, without TLS or a password. */
   readonly settings: ConnectionSettings
-  /** What it serves TLS with; undefined where there is no openssl to make one. */
+  /** The server's TLS certificate, or undefined if openssl is unavailable. */
   readonly certificate: Certificate | undefined
   readonly stop: () => Promise<void>
 }
 
-/** Why there is none, as a sentence: its tests are skipped. */
+/** The reason why PostgreSQL is unavailable. Its tests are then skipped. */
 export interface NoPostgres {
   readonly reason: string
 }
 
-/** What a server has beside the usual. */
+/** Additional server configuration. */
 export interface More {
   /** Lines of pg_hba.conf. */
   readonly rules?: readonly string[]
@@ -46,8 +46,8 @@ export interface More {
 }
 
 /**
- * A fresh PostgreSQL on a free port of loopback, in a directory of its own; it takes about a second. Throws with the
- * server's own words when it is installed and does not start.
+ * Starts a fresh PostgreSQL on a free loopback port in its own directory, which takes about a
+ * second. Throws with the server's log if it is installed but fails to start.
  */
 export async function startPostgres(more: More = {}): Promise<Postgres | NoPostgres> {
   const found = findPostgres({ path: process.env.PATH })
@@ -96,7 +96,7 @@ function settingsFor(certificate: Certificate | undefined, major: number): Serve
     autovacuum: 'off',
     synchronous_commit: 'off',
     logging_collector: 'on',
-    // Tests read one file of each format, and PostgreSQL would begin another at midnight.
+    // Tests read one file per format, and PostgreSQL would rotate it at midnight.
     log_rotation_age: '0',
     log_rotation_size: '0',
     log_destination: major < 15 ? 'csvlog' : 'csvlog,jsonlog',

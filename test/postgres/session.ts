@@ -8,7 +8,7 @@ import type { Postgres } from './server.js'
 
 const LIMITS = { timeoutMs: 20_000 }
 
-/** The tests started the server themselves, and may end its processes and change its settings. */
+/** The tests started the server, so they may kill its processes and change its settings. */
 export const OWN_SERVER = { isOwnServer: true, hasFiles: false } as const
 
 const TARGET = {
@@ -44,7 +44,10 @@ export async function openSessions(postgres: Postgres, count: number): Promise<r
   return Promise.all(Array.from({ length: count }, () => target.open('any', scope)))
 }
 
-/** One session for all tests of a `describe`, which must leave nothing behind in it. Call it when one needs it. */
+/**
+ * Returns a getter for one session shared by all tests in a `describe`. The tests must leave no
+ * state in it.
+ */
 export function sharedSession({ settings }: Postgres): () => Session {
   let target: PgTarget
   let session: Session
@@ -70,8 +73,8 @@ export function send(
 }
 
 /**
- * A reply in one line: each outcome, then the status. Rows show as their tag, count and cells, what is done as its tag and
- * count, an error as its SQLSTATE.
+ * Formats a reply as one line: each outcome, then the status. Rows appear as tag and cells, other
+ * successes as tag and count, and errors as their SQLSTATE.
  */
 export function lineOf({ outcomes, status }: Reply): string {
   return [...outcomes.map(wordOf), status ?? '?'].join(', ')

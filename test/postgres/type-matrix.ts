@@ -15,11 +15,11 @@ import type { Postgres } from './server.js'
 import { openTarget } from './session.js'
 
 /**
- * The matrix of the types that PostgreSQL has, against DuckDB, with the values on which types break. Refused is what
- * PostgreSQL's ranges do not hold: U+0000, dates after the year 5874897, timestamps before 4714 BC.
+ * Compares PostgreSQL's types with DuckDB's, using edge values. Values outside PostgreSQL's ranges
+ * are rejected: U+0000, dates after the year 5874897, and timestamps before 4714 BC.
  */
 export function typeMatrix(postgres: Postgres): void {
-  test('every type that it has is right in every format and delivery', async () => {
+  test('every supported type is correct in every format and protocol mode', async () => {
     const { rows, unprobed } = await matrixOf(postgres)
     const there = rows.filter(({ missing }) => missing === undefined)
     expect(there.filter(isRight).map(({ type }) => type)).toMatchInlineSnapshot(`
@@ -71,7 +71,7 @@ export function typeMatrix(postgres: Postgres): void {
         "DOUBLE[2]",
       ]
     `)
-    // PostgreSQL's arrays are rectangular: no NULL takes the place of an inner one.
+    // PostgreSQL's arrays are rectangular, so an inner array cannot be NULL.
     expect(there.filter((row) => !isRight(row)).map(statesOf)).toEqual([])
     expect(unprobed).toEqual(['TYPE'])
   })
@@ -93,7 +93,7 @@ async function matrixOf(postgres: Postgres): Promise<MatrixReport> {
 
 const FINE: ReadonlySet<CellState> = new Set(['right', 'not-applicable'])
 
-/** Of the ways that there are, all; and there are some. */
+/** Whether at least one mode applies and all applicable modes are correct. */
 function isRight({ cells }: MatrixRow): boolean {
   const states = cells.map(stateOf)
   return states.every((state) => FINE.has(state)) && states.includes('right')

@@ -1,9 +1,9 @@
-/** Values of one type, as a literal that PostgreSQL casts to it. */
+/** Values of one type, as literals that PostgreSQL casts to it. */
 export interface TypeValues {
   /** The DuckDB type that the values are read as. */
   readonly duck: string
   readonly postgres: string
-  /** Each value's literal, with its canonical text where that is another. */
+  /** Each value's literal, paired with its canonical text if that differs. */
   readonly values: readonly (string | readonly [literal: string, canonical: string])[]
 }
 
@@ -14,7 +14,7 @@ export function canonicalValues({ values }: TypeValues): readonly string[] {
 
 const text = (...values: readonly string[]) => values
 
-/** The ends and the oddities of every type that both DuckDB and PostgreSQL have. */
+/** Boundary and unusual values of every type that both DuckDB and PostgreSQL have. */
 export const TYPE_VALUES: readonly TypeValues[] = [
   { duck: 'BOOLEAN', postgres: 'bool', values: ['true', 'false'] },
   { duck: 'SMALLINT', postgres: 'int2', values: ['-32768', '-1', '0', '32767'] },
@@ -192,7 +192,7 @@ function extremes(): TypeValues['values'] {
   ]
 }
 
-/** Instants on both sides of the years from which DuckDB, PostgreSQL and the calendar count. */
+/** Timestamps on both sides of DuckDB's epoch, PostgreSQL's epoch and year 1. */
 function instants(zone: '' | '+00', digits: 0 | 3 | 6): TypeValues['values'] {
   const [first, small, last] = ['0', '1', '9'].map((digit) =>
     digits === 0 ? '' : `.${digit.padStart(digits, digit === '9' ? '9' : '0')}`,

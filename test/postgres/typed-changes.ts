@@ -12,7 +12,10 @@ import { besideDuckDB, settingsOf } from './workload.js'
 const CASES = 12
 const MAX_STEPS = 80
 
-/** The changes that DuckDB and PostgreSQL both understand have the same results, and the errors that the plans name. */
+/**
+ * Tests that writes supported by both DuckDB and PostgreSQL give the same results and the errors
+ * that the plans expect.
+ */
 export function typedChanges(postgres: Postgres): void {
   const opened = besideDuckDB(postgres)
 

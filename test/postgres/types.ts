@@ -14,7 +14,7 @@ import { canonicalValues, TYPE_VALUES } from './type-values.js'
 type PgType = Extract<Column['type'], { kind: 'pg' }>
 type Way = Pick<Statement, 'delivery' | 'wire'>
 
-/** How the same values are fetched. */
+/** The protocol modes in which the same values are fetched. */
 const WAYS: Readonly<Record<string, Way>> = {
   simple: { delivery: 'simple' },
   'prepared, pages of two': { delivery: 'prepared', wire: { fetchRows: 2 } },
@@ -23,14 +23,14 @@ const WAYS: Readonly<Record<string, Way>> = {
   'binary, pipeline': { delivery: 'pipeline', wire: { results: 'binary' } },
 }
 
-/** PostgreSQL as an encoder that nobody here wrote: what it sends has to decode to the value that it was told. */
+/** Uses PostgreSQL as an independent encoder: what it sends must decode to the value that it was given. */
 export function types(postgres: Postgres): void {
   const session = sharedSession(postgres)
   const named = TYPE_VALUES.map(
     (values) => [`${values.postgres} as ${values.duck}`, values] as const,
   )
 
-  test('an installation with forms of its own', async () => {
+  test('decodes values from a database with non-default output formats', async () => {
     const odd = { ...postgres, settings: { ...postgres.settings, database: 'template1' } }
     const forms = ['DateStyle = German', 'IntervalStyle = iso_8601', 'bytea_output = escape']
     for (const form of [...forms, 'extra_float_digits = 0', "TimeZone = 'Asia/Tokyo'"])
@@ -74,14 +74,14 @@ interface Fetch {
   readonly way: Way
 }
 
-/** The canonical cells of a query with one column, whose type has to be the profile's. */
+/** Returns the canonical cells of a one-column query, and checks the column's type against the profile. */
 async function fetch(session: Session, { sql, duck, way }: Fetch): Promise<readonly unknown[]> {
   const { outcomes } = await send(session, sql, way)
   const rows = rowsOf(outcomes)
   const [column] = rows.columns as [Column]
   const type = parseDuckType(duck)
   const spelling = profile.types.get(typeKey(type))
-  // COPY tells no types.
+  // COPY does not transmit types.
   if (spelling && way.delivery !== 'copy')
     expect(spelling.oids).toContain((column.type as PgType).oid)
   const read = columnReader(type, column.type)

@@ -6,9 +6,9 @@ const LEFT = `SELECT nspname FROM pg_namespace WHERE nspname LIKE 'goldeneye%'
 UNION ALL SELECT relname FROM pg_class WHERE relname LIKE 'goldeneye%'
 UNION ALL SELECT datname FROM pg_database WHERE datname LIKE 'goldeneye%'`
 
-/** Of an endpoint without a profile everything is found out by asking. */
+/** Tests that probing discovers the capabilities of an endpoint without a profile. */
 export function unknownEndpoint(postgres: Postgres): void {
-  test('is probed, and nothing of the probe is left', async () => {
+  test('is probed, and the probe leaves nothing behind', async () => {
     const target = await openTarget(postgres, { profile: 'generic' })
     expect({
       capabilities: [...target.profile.capabilities].sort(),
@@ -42,7 +42,7 @@ export function unknownEndpoint(postgres: Postgres): void {
     expect(outcomes).toMatchObject([{ rows: [['${schema}']] }])
   })
 
-  test('writes dates in the one form that is read, whatever a connection begins with', async () => {
+  test("returns ISO dates regardless of the connection's initial DateStyle", async () => {
     const endpoints = [{ ...postgres.settings, options: '-c DateStyle=SQL,DMY' }]
     const target = await openTarget(postgres, { profile: 'generic', endpoints })
     const session = await target.open('any', { schema: 'goldeneye_dmy' })

@@ -23,7 +23,7 @@ function say(session: string, sql: string, more: Partial<Statement> = {}) {
 
 const sessions = ['a', 'b'].map((name) => ({ name, node: 'leader' as const }))
 
-/** Two that insert one key: the second waits, and is refused when the first commits. */
+/** Two sessions insert the same key. The second blocks, and fails when the first commits. */
 const TWO: Plan = {
   sessions,
   features: [],
@@ -37,7 +37,7 @@ const TWO: Plan = {
   ],
 }
 
-/** Races in which a writer waits, on a cluster where it really does, against DuckDB, where nobody waits. */
+/** Tests races in which a writer blocks on a real cluster, against DuckDB, which never blocks. */
 export function waitingWriters(subject: () => Target): void {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-waiting-'))
   let reference: Target
@@ -49,7 +49,7 @@ export function waitingWriters(subject: () => Target): void {
     rmSync(directory, { recursive: true })
   })
 
-  test('a statement that waits is sent before the COMMIT, and answered behind it', async () => {
+  test('a blocking statement is sent before the COMMIT and completes after it', async () => {
     const limits = { timeoutMs: TIMEOUT_MS }
     const how = { scope: nextScope(), limits, nowNs, readState: false }
     const { records } = await executePlan(TWO, subject(), how)

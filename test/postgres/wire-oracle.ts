@@ -29,7 +29,7 @@ const WAYS: readonly Way[] = [
   { delivery: 'prepared', wire: { describeOnly: true } },
   { delivery: 'copy' },
 ]
-/** What the formats and the messages make of a value; the other ways only change what is around it. */
+/** The modes that affect how a value is encoded. The others only change the surrounding messages. */
 const VALUE_WAYS: readonly Way[] = [
   { delivery: 'simple' },
   { delivery: 'extended', wire: { results: 'binary' } },
@@ -51,7 +51,7 @@ const BATCH_WAYS: readonly Way[] = [
 const CREATE = 'CREATE TABLE t (a INTEGER PRIMARY KEY, b TEXT)'
 const INSERT = "INSERT INTO t VALUES (1, 'x'), (2, NULL), (3, '')"
 
-/** One statement in all ways that it can be sent. */
+/** Sends one statement in every protocol mode. */
 function inAllWays(sql: string, same: string, ways: readonly Way[] = WAYS): readonly Step[] {
   return ways.map((way) => step(sql, { ...way, same }))
 }
@@ -60,7 +60,7 @@ function step(sql: string, more: Partial<Omit<Statement, 'sql'>> = {}): Step {
   return { kind: 'statement', session: 'a', statement: statement(sql, more) }
 }
 
-/** Each way in a transaction of its own, so that all begin in one state. */
+/** Runs each mode in its own rolled-back transaction, so that all start from the same state. */
 function apart(sql: string, same: string, ways: readonly Way[] = WAYS): readonly Step[] {
   return inAllWays(sql, same, ways).flatMap((one) => [step('BEGIN'), one, step('ROLLBACK')])
 }
@@ -121,18 +121,21 @@ function isWhole({ delivery, wire: form }: Way): boolean {
   return delivery !== 'copy' && !form?.abandon && !form?.describeOnly
 }
 
-/** PostgreSQL against itself through every delivery: what the oracle flags here is no bug of an endpoint. */
+/**
+ * Compares PostgreSQL with itself across protocol modes. Anything that the oracle flags here is a
+ * false positive.
+ */
 export function wireOracle(postgres: Postgres): void {
   test.each(Object.entries(plans))('%s', async (_, steps) => {
     const { plan, history } = await execute(postgres, steps)
     const { kind, ...more } = judge(plan, history)
     expect(kind, JSON.stringify(more)).toBe('agree')
-    // What was not judged because nothing came would agree as well.
+    // Missing responses are not judged, so they would also count as agreement.
     const outcomes = history.records.flatMap((record) => record.outcomes)
     expect(outcomes.filter(({ kind }) => kind === 'unknown' || kind === 'violation')).toEqual([])
   })
 
-  test('one wrong byte of one cell', async () => {
+  test('detects one wrong byte in one cell', async () => {
     const { plan, history } = await execute(postgres, plans.parameters ?? [])
     const at = history.records.findLastIndex(({ outcomes }) => outcomes[0]?.kind === 'rows')
     const records = history.records.map((record, i) => (i === at ? corrupted(record) : record))

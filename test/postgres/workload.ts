@@ -14,7 +14,10 @@ import type { Postgres } from './server.js'
 const CASES = 5
 const MAX_STEPS = 60
 
-/** A named statement whose table was changed is refused, and what DuckDB needs long for may be done before its cancel. */
+/**
+ * Features that may be inconclusive: PostgreSQL rejects a named statement whose table changed, and
+ * may finish a query before its cancel arrives.
+ */
 const OPEN = new Set(['named-after-change', 'cancel-running', 'cancel-in-transaction'])
 const UNDECIDED = {
   kind: 'inconclusive',
@@ -22,7 +25,7 @@ const UNDECIDED = {
   stepIndex: expect.any(Number),
 }
 
-/** Standalone DuckDB and this server, opened for the tests of a group. */
+/** Opens standalone DuckDB and this server for the tests in a `describe`. */
 export function besideDuckDB({ settings }: Postgres): () => Sides {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-workload-'))
   let sides: Sides
@@ -41,8 +44,9 @@ export function besideDuckDB({ settings }: Postgres): () => Sides {
 }
 
 /**
- * Standalone DuckDB, told by the profile what PostgreSQL does to transactions, against PostgreSQL itself: errors, cancels,
- * abandoned portals and half-sent transactions, where no bug of a cluster can be the reason for a difference.
+ * Compares PostgreSQL with standalone DuckDB, which the profile adapts to PostgreSQL's transaction
+ * semantics. It covers errors, cancels, abandoned portals and half-sent transactions on a server
+ * that has no cluster bugs.
  */
 export function workload(postgres: Postgres): void {
   const opened = besideDuckDB(postgres)

@@ -65,7 +65,7 @@ if (program.kind === 'missing' || 'missing' in extensions) {
       expect(await replay(plain)).toMatchObject({ code: 0 })
     })
 
-    test('answers are those of the server, in sessions of their own', async () => {
+    test("returns the server's results and keeps sessions separate", async () => {
       const scope = { schema: 'goldeneye_test_quack' }
       await target.reset(scope)
       const [a, b] = [await target.open('any', scope), await target.open('any', scope)]
@@ -97,7 +97,7 @@ if (program.kind === 'missing' || 'missing' in extensions) {
       expect(target.leftovers).toEqual([])
     })
 
-    test('a wrong token is a mistake of the user', async () => {
+    test('a wrong token is a usage error', async () => {
       const env = {
         GOLDENEYE_QUACK_TOKEN: 'wrong-4711',
         GOLDENEYE_EXTENSION_DIR: extensions.folder,
@@ -109,7 +109,7 @@ if (program.kind === 'missing' || 'missing' in extensions) {
       expect(stdout + stderr).not.toContain('wrong-4711')
     })
 
-    test('a run compares both protocols of DuckDB, and shows the token nowhere', async () => {
+    test('a run compares Quack with in-process DuckDB and never reveals the token', async () => {
       const place = newPlace()
       const args = ['run', 'typed-mutations', '--subject', server.address, '--cases', '2']
       const env = { GOLDENEYE_QUACK_TOKEN: TOKEN, GOLDENEYE_EXTENSION_DIR: extensions.folder }

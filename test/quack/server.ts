@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { freePorts } from '../../src/targets/processes/free-ports.js'
 
-/** Runs in a process of its own, with the DuckDB for which there are extensions. */
+/** Runs in a separate process, with the DuckDB version that the extensions were built for. */
 const PROGRAM = `
 const { DuckDBInstance } = await import(process.env.MODULE)
 const instance = await DuckDBInstance.create(':memory:', { allow_unsigned_extensions: 'true' })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { QUERIES } from '../../../src/faults/queries.js'
 import { WRITES } from '../../../src/faults/writes.js'
 
-/** What is executed instead of a statement, by the mutant. */
+/** Each mutant's SQL rewrite, by mutant name. */
 const REWRITES = new Map(
   Object.entries({ ...QUERIES, ...WRITES }).flatMap(([name, mutant]) =>
     'rewrite' in mutant ? [[name, mutant.rewrite]] : [],
@@ -156,21 +156,21 @@ const SHOWN = [
   ],
 ] as const
 
-test.each(SHOWN)('%s makes of %s: %s', (name, sql, expected) => {
+test.each(SHOWN)('%s rewrites %s to %s', (name, sql, expected) => {
   expect(REWRITES.get(name)?.(sql)).toBe(expected)
 })
 
-test('strings, names and comments stay as they are', () => {
+test('leaves strings, quoted names and comments unchanged', () => {
   const sql = 'SELECT \'NOT (a) UNION HAVING\' AS "LEFT JOIN" -- LIKE'
   for (const [name, rewrite] of REWRITES) expect(rewrite(sql), name).toBe(sql)
 })
 
-test('a comment at the end of a line ends there', () => {
+test('a line comment does not hide the next line', () => {
   const sql = 'SELECT 1 -- HAVING\nHAVING a'
   expect(QUERIES['having-ignored'].rewrite(sql)).toBe('SELECT 1 -- HAVING\n')
 })
 
-test('each of these faults is shown here', () => {
+test('every rewriting mutant has an example here', () => {
   const shown = new Set<string>(SHOWN.map(([name]) => name))
   expect([...REWRITES.keys()].filter((name) => !shown.has(name))).toEqual([])
 })

@@ -17,7 +17,7 @@ beforeEach(async () => {
 
 afterEach(() => engine.close())
 
-/** A machine whose log has only its own entries. */
+/** Starts a machine whose log contains only its own entries. */
 function start({ readsEarly = false } = {}): Machine {
   log = []
   const made: Machine = new Machine({
@@ -47,13 +47,13 @@ function statusOf(session: string): string | undefined {
   return machine.sessions.get(session)?.engine.status()
 }
 
-/** As if the statement had been interrupted at another node. */
+/** Simulates an interruption of the statement on another node. */
 async function abort(session: string, more: Partial<Abort> = {}): Promise<void> {
   machine.push([{ kind: 'abort', session, index: machine.index, undoes: false, ...more }])
   await machine.done
 }
 
-test('sessions have transactions of their own, which end with them', async () => {
+test('each session has its own transaction, which ends when the session closes', async () => {
   machine = start()
   await apply('n1.1.', 'CREATE TABLE t (i INT)')
   await apply('n1.1.', 'BEGIN')
@@ -67,7 +67,7 @@ test('sessions have transactions of their own, which end with them', async () =>
   expect(await rows('n2.1.', 'FROM t')).toEqual([])
 })
 
-test('an aborted transaction fails until its end', async () => {
+test('an aborted transaction rejects statements until it ends', async () => {
   machine = start()
   await apply('a', 'CREATE TABLE t (i INT)')
   await apply('a', 'BEGIN')
@@ -80,7 +80,7 @@ test('an aborted transaction fails until its end', async () => {
   expect(await rows('a', 'FROM t')).toEqual([])
 })
 
-test('a statement that is interrupted fails its transaction on each node', async () => {
+test('an interrupted statement aborts its transaction on every node', async () => {
   machine = start()
   await apply('a', 'BEGIN')
   const running = apply('a', SLOW)
@@ -91,7 +91,7 @@ test('a statement that is interrupted fails its transaction on each node', async
   expect(log.at(-1)).toEqual({ kind: 'abort', session: 'a', index: 2, undoes: false })
 })
 
-test('a node does not go on with what was interrupted at another one, and leaves out what comes later', async () => {
+test('stops or skips a statement that was interrupted on another node', async () => {
   machine = start()
   const [begin, slow] = [entryOf('a', 'BEGIN'), entryOf('a', SLOW)]
   machine.push([begin, slow])
@@ -107,7 +107,7 @@ const ABORT = { kind: 'abort', session: 'a', undoes: false } as const
 test.each([
   ['a read', false],
   ['a change of rows', true],
-])('after %s was interrupted its rows are locked alike on every node', async (_, undoes) => {
+])('after %s is interrupted, every node holds the same row locks', async (_, undoes) => {
   machine = start()
   await apply('a', 'CREATE TABLE t AS SELECT 1 AS i')
   await apply('a', 'BEGIN')
@@ -121,7 +121,7 @@ test.each([
   expect(await rows('b', 'FROM t')).toEqual([[undoes ? 3 : 1]])
 })
 
-test('a failed transaction keeps what it has attached until its end', async () => {
+test('a database attached in a failed transaction stays until the rollback', async () => {
   machine = start()
   const listed = 'SELECT database_name FROM duckdb_databases() WHERE NOT internal ORDER BY 1'
   await apply('a', 'BEGIN')
@@ -132,7 +132,7 @@ test('a failed transaction keeps what it has attached until its end', async () =
   expect(await rows('b', listed)).toEqual([['memory']])
 })
 
-test('an entry of another node is executed as often as it says', async () => {
+test("executes another node's entry as many times as it specifies", async () => {
   machine = start()
   await apply('a', 'CREATE TABLE t (i INT)')
   const insert = (i: number) => entryOf('b', `INSERT INTO t VALUES (${i})`)
@@ -140,13 +140,13 @@ test('an entry of another node is executed as often as it says', async () => {
   expect(await rows('a', 'FROM t')).toEqual([[1], [3], [3]])
 })
 
-test('a client whose entry is not executed is told to send it again', async () => {
+test('tells the client to retry if its entry is skipped', async () => {
   machine = start()
   const lost = { ...entryOf('a', 'CREATE TABLE t (i INT)'), times: 0 } as const
   await expect(machine.submit(lost)).rejects.toBe(NO_MAJORITY)
 })
 
-test('with stale-own-read a client does not see what it has just written', async () => {
+test('with stale-own-read, a client does not see its own write', async () => {
   machine = start({ readsEarly: true })
   await apply('a', 'CREATE TABLE t (i INT)')
   expect((await apply('a', 'INSERT INTO t VALUES (1)')).affected).toBe(1)

@@ -22,7 +22,7 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-/** A node with an empty folder, which begins with a snapshot if there is one. */
+/** Starts a node in an empty folder, optionally from a snapshot. */
 async function start(snapshot?: Snapshot) {
   process.chdir(mkdtempSync(join(directory, 'node-')))
   const engine = await openLocalEngine({ path: ':memory:' })
@@ -78,7 +78,7 @@ const QUESTIONS = [
   'SELECT constraint_text FROM duckdb_constraints() ORDER BY ALL',
 ]
 
-test('a node that begins with a snapshot answers as the one that has taken it', async () => {
+test('a node restored from a snapshot returns the same results as the original', async () => {
   const first = await start()
   for (const sql of SCHEMA) await first.run(sql)
   const snapshot = await first.take()
@@ -101,7 +101,7 @@ test.each([
   expect(machine.isQuiet).toBe(false)
 })
 
-test('there is no snapshot of what DuckDB cannot copy', async () => {
+test('takes no snapshot if DuckDB cannot copy the data', async () => {
   const { run, take } = await start()
   await run('CREATE TABLE parent (id INT PRIMARY KEY)')
   await run('CREATE TABLE child (id INT REFERENCES parent(id))')
@@ -111,7 +111,7 @@ test('there is no snapshot of what DuckDB cannot copy', async () => {
   expect(readdirSync(join(directory, 'snapshots'))).toEqual([])
 })
 
-test('a damaged snapshot is noticed', async () => {
+test('detects a corrupt snapshot', async () => {
   const { run, take } = await start()
   await run('CREATE TABLE t (i INT)')
   const snapshot = await take()

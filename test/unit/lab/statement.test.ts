@@ -39,7 +39,7 @@ test.each([
   ['CREATE TEMP TABLE t(i INT)', 'temporary'],
   ['CREATE OR REPLACE TEMPORARY VIEW v AS SELECT 1', 'temporary'],
   ['PREPARE p AS SELECT 1', 'temporary'],
-])('%s: %s', (sql, kind) => expect(handlingOf(sql).kind).toBe(kind))
+])('classifies %s as %s', (sql, kind) => expect(handlingOf(sql).kind).toBe(kind))
 
 test.each([
   ['WITH x AS (SELECT 1) SELECT * FROM x', 'always'],
@@ -49,7 +49,9 @@ test.each([
   ['DETACH a', 'never'],
   ['SET VARIABLE x = 1', 'never'],
   ['COMMIT', 'never'],
-])('%s: interrupted %s', (sql, interruption) => expect(interruptionOf(sql)).toBe(interruption))
+])('%s can be interrupted: %s', (sql, interruption) =>
+  expect(interruptionOf(sql)).toBe(interruption),
+)
 
 const literals = async (expressions: readonly string[]) => expressions.map((text) => `<${text}>`)
 
@@ -66,7 +68,9 @@ test.each([
   ['UPDATE t SET x = u.current_date FROM u', 'UPDATE t SET x = u.current_date FROM u'],
   ['INSERT INTO t VALUES (1) RETURNING uuid()', 'INSERT INTO t VALUES (1) RETURNING uuid()'],
   ['SELECT uuid(), now()', 'SELECT uuid(), now()'],
-])('%s', async (sql, bound) => expect(await bindVolatile(sql, literals)).toBe(bound))
+])('binds volatile calls in %s', async (sql, bound) =>
+  expect(await bindVolatile(sql, literals)).toBe(bound),
+)
 
 test.each([
   'INSERT INTO t SELECT uuid() FROM u',
@@ -78,7 +82,7 @@ test.each([
   'CREATE VIEW v AS SELECT random() AS r',
   'CREATE MACRO m() AS uuid()',
   'ALTER TABLE t ADD COLUMN x UUID DEFAULT uuid()',
-])('refused: %s', async (sql) => {
+])('rejects %s', async (sql) => {
   await expect(bindVolatile(sql, literals)).rejects.toMatchObject({
     errorClass: 'not-implemented',
     sqlstate: '0A000',

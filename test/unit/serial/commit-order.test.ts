@@ -13,7 +13,7 @@ function judge(run: ToyRun) {
   return commitOrder.judge(toyEvidence(run), duckdb)
 }
 
-test('whatever the order is in which a sound database answers, it is done again with the same answers', () =>
+test('the serial replay matches a correct database under any interleaving', () =>
   fc.assert(
     fc.property(
       fc.record({
@@ -29,7 +29,7 @@ test('whatever the order is in which a sound database answers, it is done again 
         const events = evidence.concurrent?.clients.flat() ?? []
         const [order] = ordersIn(events)
         expect(faultsOf(order, attemptsOf(events))).toEqual([])
-        // Every commit that is there is done again, and nothing else is.
+        // The replay contains every stored commit and nothing else.
         const commits = evidence.plan.steps.filter(
           (step) => step.kind === 'statement' && step.statement.sql.startsWith('INSERT'),
         )
@@ -39,7 +39,7 @@ test('whatever the order is in which a sound database answers, it is done again 
     { numRuns: 150 },
   ))
 
-describe('a fault is caught whenever it has shown', () => {
+describe('catches each fault that takes effect', () => {
   test.each<[fault: keyof Faults, kinds: readonly string[]]>([
     ['loses', ['lost-commit', 'double-commit']],
     ['denies', ['double-commit', 'stray-commit']],
@@ -49,7 +49,7 @@ describe('a fault is caught whenever it has shown', () => {
   ])('%s', (fault, kinds) => {
     const verdicts = SEEDS.map((seed) => judge({ seed, faults: { [fault]: true } }))
     const found = verdicts.flatMap((one) => (one.kind === 'mismatch' ? [one.mismatch] : []))
-    // A race that nobody ran and a read that nobody made wrong show nothing.
+    // With some seeds the fault never triggers, so there is nothing to find.
     expect(found.length).toBeGreaterThan(SEEDS.length / 2)
     expect([...new Set(found)].filter((kind) => !kinds.includes(kind))).toEqual([])
     const others = verdicts.filter(({ kind }) => kind !== 'mismatch')
@@ -57,7 +57,7 @@ describe('a fault is caught whenever it has shown', () => {
   })
 })
 
-test('the commit behind a wrong answer is named', () => {
+test('names the commit at which a wrong result appears', () => {
   const verdicts = SEEDS.map((seed) => judge({ seed, faults: { misreads: true } }))
   const told = verdicts.flatMap((one) => (one.kind === 'mismatch' ? [one.summary] : []))
   expect(
@@ -65,7 +65,7 @@ test('the commit behind a wrong answer is named', () => {
   ).toBe(true)
 })
 
-test('without a reference promises are held, and the serial order is left out aloud', () => {
+test('without a reference, checks commit guarantees and reports the skipped serial replay', () => {
   const alone = (run: ToyRun) => {
     const evidence = toyEvidence(run)
     const records = evidence.reference.records.map((one) => ({ ...one, outcomes: [] }))
@@ -83,7 +83,7 @@ test('without a reference promises are held, and the serial order is left out al
   expect(lost.length).toBeGreaterThan(SEEDS.length / 2)
 })
 
-test('a session on a node with local reads may be behind', () => {
+test('allows stale reads on a follower with local reads', () => {
   const local = { ...duckdb, reads: 'local' as const }
   const run = { seed: 1, faults: { lags: true } }
   const other = commitOrder.judge(toyEvidence({ ...run, node: 'reader' }), local)
@@ -91,7 +91,7 @@ test('a session on a node with local reads may be behind', () => {
   expect([other.kind, same.kind]).toEqual(['agree', 'mismatch'])
 })
 
-test('two commits in one place are one fault, however often a join tells them', () => {
+test('two commits at one position are one fault, even if a join repeats them', () => {
   const [first, ...same] = [null, 'a', 'b', 'a', 'b'].map((key, i) => ({ position: i && 1, key }))
   const faults = faultsOf({ session: 'r', commits: [first as Committed, ...same] }, [])
   expect(faults[0]).toEqual({ kind: 'same-position', position: 1, keys: ['a', 'b'] })
@@ -101,7 +101,7 @@ test('two commits in one place are one fault, however often a join tells them', 
   expect(twice).toEqual({ kind: 'same-position', position: 1, keys: ['a', 'a'] })
 })
 
-/** The order that the reader tells, told otherwise. */
+/** Alters the commit order that the reader reports. */
 function telling(change: (commits: readonly Committed[]) => readonly Committed[]): Bend {
   return (clients) => clients.map((events) => events.map((event) => bent(event, change)))
 }
@@ -117,7 +117,7 @@ test.each<
   ['without one', (all) => all.toSpliced(4, 1), 'lost-commit'],
   ['without the last', (all) => all.slice(0, -1), 'lost-commit'],
   [
-    'one twice',
+    'with a duplicate commit',
     (all) => [...all, { ...all[3], position: all.length } as Committed],
     'double-commit',
   ],
@@ -125,12 +125,12 @@ test.each<
   ['one with another key', (all) => all.with(5, { position: 5, key: 'x' }), 'lost-commit'],
   ['one more', (all) => [...all, { position: all.length, key: 'x' }], 'inconclusive'],
   ['nothing', () => [], 'inconclusive'],
-])('an order %s', (_, change, wanted) => {
+])('judges an altered commit order: %s', (_, change, wanted) => {
   const verdict = judge({ seed: 5, bend: telling(change) })
   expect(verdict.kind === 'mismatch' ? verdict.mismatch : verdict.kind).toBe(wanted)
 })
 
-test('ids that contradict time are no order of commits, which says nothing about the database', () => {
+test('reports a real-time fault if commit ids contradict the order in time', () => {
   const at = (ns: number, session: string, note: object) =>
     ({ kind: 'note', session, atNs: BigInt(ns), note }) as ClientEvent
   const commit = (session: string, position: number, [from, to]: readonly [number, number]) => [
@@ -157,7 +157,7 @@ function answered(ns: number, session: string): ClientEvent {
   return { kind: 'statement', session, statement, ...times, outcomes: [], status: 'I' }
 }
 
-test('a plan without clients is nothing for this oracle', () => {
+test('does not apply to a plan without clients', () => {
   const { concurrent: _, ...evidence } = toyEvidence({ seed: 3, faults: { loses: true } })
   expect(commitOrder.judge(evidence, duckdb)).toEqual({ kind: 'agree', ignored: [] })
   expect(commitOrder.appliesTo?.(evidence, duckdb)).toBe(false)

@@ -6,27 +6,27 @@ import type { Outcome, Reply } from '../../../src/model/outcome.js'
 import type { NodeChoice, Plan } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 
-/** A commit of the toy: a key in a place. */
+/** A commit in the toy database: a key at a position. */
 interface Kept {
   readonly position: number
   readonly key: string | null
 }
 
-/** What is wrong with a toy, each now and then. */
+/** Intermittent faults of the toy database. */
 export interface Faults {
-  /** COMMIT is acknowledged and nothing is kept. */
+  /** COMMIT is acknowledged but not stored. */
   readonly loses?: boolean
-  /** COMMIT is done and answered with an error. */
+  /** COMMIT is stored but returns an error. */
   readonly denies?: boolean
-  /** The key of positions is not held. */
+  /** The primary key on positions is not enforced. */
   readonly doubles?: boolean
   /** A transaction reads an older state than the newest. */
   readonly lags?: boolean
   /** A read lacks its last row. */
   readonly misreads?: boolean
-  /** A COMMIT is not answered; it is done or not. */
+  /** A COMMIT gets no response, and may or may not be stored. */
   readonly isSilent?: boolean
-  /** The connection is not answered at a read. */
+  /** A read gets no response, because the connection breaks. */
   readonly breaks?: boolean
 }
 
@@ -36,7 +36,7 @@ interface Transaction {
   write?: Kept
 }
 
-/** A database in a few lines: a list of commits under snapshot isolation, with a primary key on their places. */
+/** A minimal database: a list of commits under snapshot isolation, with a primary key on their positions. */
 class Toy {
   readonly kept: Kept[] = [{ position: 0, key: null }]
   private readonly open = new Map<string, Transaction>()
@@ -110,7 +110,7 @@ class Toy {
   }
 }
 
-/** The reader at the end reads as it should. */
+/** Faults affect only writers, so the final reader sees the true state. */
 function isWriter(session: string): boolean {
   return session.startsWith('w')
 }
@@ -150,7 +150,7 @@ function* note(said: Note): Part<void> {
 
 const ALL = 'SELECT p, k FROM c ORDER BY p'
 
-/** Commits so often, and then until it knows what became of a COMMIT without an answer. */
+/** Commits `commits` times, then continues until it knows the fate of any unanswered COMMIT. */
 function* writer(session: string, commits: number): Client {
   let [done_, openAt, seen] = [0, 0, 0]
   for (let n = 1; done_ < commits || seen < openAt; n += 1) {
@@ -203,7 +203,7 @@ function* reader(): Client {
   yield* note({ kind: 'end', as: 'committed' })
 }
 
-/** Clients in an order that dice choose: each statement begins at one moment and is answered at a later one. */
+/** Interleaves clients randomly. Each statement starts at one tick and completes at a later one. */
 class Crowd {
   readonly events: ClientEvent[] = []
   private clock = 0n
@@ -225,7 +225,7 @@ class Crowd {
   }
 }
 
-/** One client between two moments. */
+/** One client's state between two ticks. */
 class Turn {
   private next: IteratorResult<Request, void>
   private invokedNs: bigint | undefined
@@ -263,23 +263,23 @@ class Turn {
 
 const NOTHING: Reply = { outcomes: [], status: undefined }
 
-/** Changes what was recorded. */
+/** Alters the recorded events. */
 export type Bend = (
   clients: readonly (readonly ClientEvent[])[],
 ) => readonly (readonly ClientEvent[])[]
 
-/** How a toy is run. */
+/** Options for a run on the toy database. */
 export interface ToyRun {
   readonly seed: number
   readonly writers?: number
   readonly commits?: number
   readonly faults?: Faults
   readonly node?: NodeChoice
-  /** Changes what was recorded. */
+  /** Alters the recorded events. */
   readonly bend?: Bend
 }
 
-/** The evidence of writers on a toy, with its serial replay on a toy without faults. */
+/** Runs writers on a toy database and returns the evidence, including a serial replay on a fault-free one. */
 export function toyEvidence(run: ToyRun): Evidence {
   const { seed, writers = 3, commits = 5, faults = {}, node = 'any', bend = (same) => same } = run
   const dice = diceOf(seed)

@@ -6,7 +6,7 @@ import { binaryReader } from '../../../src/values/postgres/from-pg-binary.js'
 const TEXT_ARRAY = 1009
 const TEXT = 25
 
-test('names in the elements of a binary array become placeholders, and it can still be read', () => {
+test('replaces names in a binary array with placeholders and keeps the array readable', () => {
   const binder = new Binder('goldeneye_x1', { files: { kind: 'shared', directory: '.' } })
   binder.bind('${schema} ${db:other}')
   const sent = arrayOf(['main', 'goldeneye_x1', null, 'goldeneye_x1_other'])
@@ -21,7 +21,7 @@ test('names in the elements of a binary array become placeholders, and it can st
   )
 })
 
-/** As array_send writes it. */
+/** Encodes an array as array_send does. */
 function arrayOf(elements: readonly (string | null)[]): string {
   const numbers = (...values: readonly number[]) => {
     const bytes = Buffer.alloc(4 * values.length)

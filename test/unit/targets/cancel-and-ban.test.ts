@@ -18,7 +18,7 @@ import { startServer } from './lab-server.js'
 const CANCEL_REQUEST = 80_877_102
 const BAN = failure('too many failed authentication attempts, try again in 15m0s', '53300')
 
-/** A front for a real server. It counts unencrypted cancel requests, and can ban its clients. */
+/** Starts a proxy in front of a real server. It counts unencrypted cancel requests and can ban clients. */
 async function startFront() {
   const { port } = await startServer()
   const seen = { isBanning: false, rejected: 0, cancels: 0, closedEarly: 0 }

@@ -12,7 +12,7 @@ import { startServer } from './lab-server.js'
 const SCOPE = { schema: 'goldeneye_1' }
 const TABLE = 'CREATE TABLE t (a INTEGER, v VARCHAR, s STRUCT(x INTEGER, y INTEGER))'
 
-/** A server on a file, with a target that is connected to it. */
+/** Starts a file-backed server and connects a target to it. */
 async function startOnFile(scratch?: string) {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-checkpoints-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -104,7 +104,7 @@ test('while checkpoints are blocked, only replayable DDL is sent and the file su
   expect(target.leftovers).toEqual([])
 })
 
-test('no schema is dropped over an altered, checkpointed table', async () => {
+test('does not drop a schema that contains an altered, checkpointed table', async () => {
   const { target, run, blockCheckpoints, opensAfterCrash } = await startOnFile()
   const script =
     'CREATE SCHEMA s; CREATE TABLE s.u (a INTEGER); ALTER TABLE s.u ADD b INTEGER; CHECKPOINT'
@@ -115,7 +115,7 @@ test('no schema is dropped over an altered, checkpointed table', async () => {
   expect(target.leftovers).toEqual([])
 })
 
-test('in a scratch database everything is sent, and a checkpoint follows', async () => {
+test('sends all DDL to a scratch database and checkpoints afterwards', async () => {
   const { target, run, opensAfterCrash } = await startOnFile('users')
   for (const script of UNSAFE) {
     expect(await run(script), script).toEqual(['ok'])

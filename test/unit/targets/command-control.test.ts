@@ -9,7 +9,7 @@ import { postgres } from '../../../src/targets/profile/postgres.js'
 const NODES = { n1: 'a:5432', "it's": '[::1]:5433' }
 const NOBODY = new ClusterNodes([], postgres)
 
-test('a name and an address are words of the shell', () => {
+test('substitutes the node name and address as quoted shell words', () => {
   const command = 'ssh {host} stop --port {port} {node} ${node}'
   expect(commandFor(command, 'n1', NODES.n1)).toBe('ssh a stop --port 5432 n1 ${node}')
   expect(commandFor(command, "it's", NODES["it's"])).toBe(
@@ -17,7 +17,7 @@ test('a name and an address are words of the shell', () => {
   )
 })
 
-test('runs the command of an action, and gives the reason where that fails', async () => {
+test("runs an action's command and reports why it failed", async () => {
   const control = commandControl(
     { nodes: NODES, kill: 'test {node} = n1 || echo {node} stays >&2; test {node} = n1' },
     NOBODY,
@@ -27,7 +27,7 @@ test('runs the command of an action, and gives the reason where that fails', asy
   await expect(control.act('kill', "it's")).rejects.toThrow("it's stays")
 })
 
-test('commands may tell who leads, and whether the cluster is healthy', async () => {
+test('uses commands to find the leader and check cluster health', async () => {
   const control = commandControl(
     { nodes: NODES, leader: 'echo n1', healed: 'echo n2 is away >&2; exit 1' },
     NOBODY,
@@ -39,7 +39,7 @@ test('commands may tell who leads, and whether the cluster is healthy', async ()
 test.each([
   ['echo pod/n1', '"leader" printed pod/n1, which is none of n1, it\'s'],
   ['echo no leader yet >&2; exit 1', 'no leader yet'],
-])('without a leader the cluster is not healthy: %s', async (leader, says) => {
+])('reports the cluster as unhealthy without a leader: %s', async (leader, says) => {
   const control = commandControl({ nodes: NODES, leader, healed: 'true' }, NOBODY)
   expect(await control.leader()).toBeUndefined()
   expect(await control.whyUnhealthy()).toContain(says)

@@ -9,7 +9,7 @@ import { passwordFrom } from '../../../src/targets/postgres-protocol/settings/pg
 const parse = (url: string, environment = {}, pgpass?: string) =>
   parsePgUrl(url, { environment, pgpass })
 
-test('a URL says everything', () => {
+test('reads all settings from a URL', () => {
   expect(parse('postgres://us%20er:p%40ss@db.example:5433/my%2Fdb?sslmode=require')).toEqual([
     {
       host: 'db.example',
@@ -23,13 +23,13 @@ test('a URL says everything', () => {
   ])
 })
 
-test('several hosts are several endpoints, IPv6 in brackets', () => {
+test('parses multiple hosts as separate endpoints, including IPv6 addresses', () => {
   const endpoints = parse('postgresql://u@h1:5432,h2:5433,[::1]/db')
   expect(endpoints.map(addressOf)).toEqual(['h1:5432', 'h2:5433', '[::1]:5432'])
   expect(endpoints.map(({ host }) => host)).toEqual(['h1', 'h2', '::1'])
 })
 
-test('what the URL leaves out comes from PG* variables', () => {
+test('takes settings missing from the URL from PG* variables', () => {
   const environment = {
     PGHOST: 'envhost',
     PGPORT: '6000',
@@ -50,7 +50,7 @@ test('what the URL leaves out comes from PG* variables', () => {
   ])
 })
 
-test('a password that is nowhere else comes from pgpass', () => {
+test('falls back to pgpass for the password', () => {
   const pgpass = '# comment\nother:*:*:*:no\nh:5432:*:u:a\\:b\\\\c\n*:*:*:*:last\n'
   expect(parse('postgres://u@h/db', {}, pgpass)[0]?.password).toBe('a:b\\c')
   expect(parse('postgres://u:own@h/db', {}, pgpass)[0]?.password).toBe('own')
@@ -69,7 +69,7 @@ test.each([
   'postgres://u:secret@[::1/db',
   'postgres://u:secret@h/db?sslmode=maybe',
   'nonsense secret',
-])('%s is refused without repeating what may be a password', (url) => {
+])('rejects %s without echoing a possible password', (url) => {
   const error = (() => {
     try {
       parse(url)

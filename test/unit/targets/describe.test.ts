@@ -7,7 +7,7 @@ test.each([
   ['SELECT 0 AS b WHERE $1 COLLATE NOCASE', ['b INTEGER']],
   ['INSERT INTO t VALUES ($1)', undefined],
   ['UPDATE t SET i = i + $1', undefined],
-])('the columns of %s, whose parameter has no type', async (sql, expected) => {
+])('describes the columns of %s with an untyped parameter', async (sql, expected) => {
   const instance = await DuckDBInstance.create()
   const connection = await instance.connect()
   onTestFinished(() => {

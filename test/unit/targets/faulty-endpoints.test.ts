@@ -6,7 +6,7 @@ import {
   parsePgUrl,
 } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 
-test('people read the address of their server, not that of the proxy with the fault', async () => {
+test("displays the server's address instead of the fault proxy's", async () => {
   const url = 'postgres://me@127.0.0.1:5432,127.0.0.1:5433/db'
   const upstream = parsePgUrl(url, { environment: {}, home: '/', systemUser: undefined })
   const { endpoints, stop } = await withFault(upstream, urlMutantNamed('nan-as-null'))

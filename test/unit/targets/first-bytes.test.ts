@@ -9,7 +9,7 @@ const NO_LINE = errorWith('28000', 'no pg_hba.conf entry for host "127.0.0.1", n
 
 type Answer = 'N' | 'error' | 'end' | 'nothing'
 
-/** A server that lets everybody in, and notes what each of its connections has asked. */
+/** Starts a server that accepts every client and records each connection's requests. */
 async function startListener({ toSsl, toLogin = LET_IN }: { toSsl: Answer; toLogin?: Buffer }) {
   const asked: string[][] = []
   const server = createServer((socket: Socket) => {
@@ -58,15 +58,18 @@ test.each<[SslMode, Answer, readonly string[], string]>([
   ['prefer', 'end', ['TLS?', 'login'], 'in'],
   ['require', 'N', ['TLS?'], 'it does not offer TLS, and sslmode=require demands it.'],
   ['require', 'error', ['TLS?'], 'it does not offer TLS, and sslmode=require demands it.'],
-  // Then it is looked whether it has TLS without the question.
+  // The second connection checks for direct TLS.
   ['require', 'end', ['TLS?', ''], 'it is not a PostgreSQL server: it closes the connection.'],
-])('sslmode=%s where the answer about TLS is %s', async (sslMode, toSsl, expected, outcome) => {
-  const { port, asked } = await startListener({ toSsl })
-  expect(await connect(port, sslMode)).toBe(outcome)
-  expect(asked.map((words) => words.filter((word) => word !== 'bye').join(' '))).toEqual(expected)
-})
+])(
+  'sslmode=%s when the response to SSLRequest is %s',
+  async (sslMode, toSsl, expected, outcome) => {
+    const { port, asked } = await startListener({ toSsl })
+    expect(await connect(port, sslMode)).toBe(outcome)
+    expect(asked.map((words) => words.filter((word) => word !== 'bye').join(' '))).toEqual(expected)
+  },
+)
 
-test('a server without TLS that has no line for the user does not demand TLS', async () => {
+test('does not report a missing pg_hba.conf entry as a TLS requirement', async () => {
   const { port } = await startListener({ toSsl: 'N', toLogin: NO_LINE })
   const expected =
     'The pg_hba.conf of it has no line that lets user "u" into database "d" from here without TLS.'

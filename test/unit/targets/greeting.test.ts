@@ -20,7 +20,10 @@ const READY = [message('S', 'a\0b\0'), message('K', 7, 8), message('Z', 'I')]
 const ASKS = message('R', 3)
 const FULL = message('E', 'SFATAL\0C53300\0Msorry, too many clients already\0\0')
 
-/** Connects to a server that gives these answers, one to each message, and returns the messages. */
+/**
+ * Connects to a server that sends one of these responses per client message, and returns the
+ * client's messages.
+ */
 async function connected(answers: readonly (readonly Buffer[])[]) {
   const heard: string[] = []
   const server = createServer((socket: Socket) => {
@@ -51,13 +54,13 @@ test.each<[string, readonly Buffer[]]>([
   ['at once', [Buffer.concat([LET_IN, ...READY])]],
   ['in messages', [LET_IN, ...READY]],
   ['in pieces', [...Buffer.concat([LET_IN, ...READY])].map((byte) => Buffer.of(byte))],
-])('an endpoint that lets everybody in and says so %s', async (_, answer) => {
+])('logs in without a password when the response arrives %s', async (_, answer) => {
   const { heard, key } = await connected([answer])
   expect(heard.map((bytes) => bytes.slice(8))).toEqual([FIRST])
   expect(key).toEqual({ processId: 7, secretKey: 8 })
 })
 
-test('an endpoint that asks for a password is greeted once', async () => {
+test('sends the startup message only once when a password is requested', async () => {
   const { heard, key } = await connected([[ASKS], [LET_IN, ...READY]])
   expect(heard.map((bytes) => bytes.slice(-7))).toEqual([FIRST.slice(-7), 'secret\0'])
   expect(key).toEqual({ processId: 7, secretKey: 8 })
@@ -66,7 +69,7 @@ test('an endpoint that asks for a password is greeted once', async () => {
 test.each([
   ['before', [FULL]],
   ['after', [LET_IN, FULL]],
-])('an endpoint that is full, and says so %s it has let the user in', async (_, answer) => {
+])('reports too many clients when the error arrives %s authentication', async (_, answer) => {
   const failure = await connected([answer]).catch((error: unknown) => error)
   expect(failure).toBeInstanceOf(ConnectFailure)
   expect(failure).toMatchObject({ sqlstate: '53300', obstacle: 'crowded' })

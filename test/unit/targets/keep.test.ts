@@ -27,7 +27,7 @@ async function openTarget(port: number, directory: string, containment?: Contain
   return target
 }
 
-test('what is kept stays when the target is closed, and the way back to it works', async () => {
+test('a kept scope survives closing the target, and its shell and cleanup commands work', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-keep-'))
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }))
   const { port } = await startServer()
@@ -85,12 +85,12 @@ const ENDPOINT = {
 
 test.each([
   [
-    'what is unusual is quoted',
+    'quotes special characters',
     { ...ENDPOINT, sslMode: 'verify-ca' },
     "psql 'postgres://o'\\''neil@[::1]:5433/my%20db?sslmode=verify-ca&sslrootcert=%2Fc%20a.pem'",
   ],
   [
-    'libpq would check a certificate for which it has an authority',
+    'omits sslrootcert for no-verify, because libpq would check it',
     { ...ENDPOINT, sslMode: 'no-verify' },
     "psql 'postgres://o'\\''neil@[::1]:5433/my%20db?sslmode=require'",
   ],
@@ -99,6 +99,6 @@ test.each([
     { ...ENDPOINT, host: '/run/a b', sslMode: 'prefer' },
     "psql 'postgres://o'\\''neil@%2Frun%2Fa%20b:5433/my%20db?sslmode=prefer'",
   ],
-] as const)('the command of a shell: %s', (_, settings, command) => {
+] as const)('psql command: %s', (_, settings, command) => {
   expect(psqlShell(settings, 'goldeneye_x').command).toBe(command)
 })

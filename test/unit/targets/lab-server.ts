@@ -3,7 +3,7 @@ import { NO_MUTATIONS } from '../../../src/faults/mutants.js'
 import { openLocalEngine } from '../../../src/lab/local-engine.js'
 import { type PgServerOptions, startPgServer } from '../../../src/lab/pgwire/server.js'
 
-/** One DuckDB behind the lab's protocol server on a free port; gone when the test ends. */
+/** Starts one DuckDB behind the lab's protocol server on a free port. It stops when the test ends. */
 export async function startServer(
   authenticate?: PgServerOptions['authenticate'],
   database: { readonly path: string; readonly access?: 'READ_ONLY' } = { path: ':memory:' },

@@ -6,7 +6,7 @@ import { startServer } from './lab-server.js'
 
 const LIMITS = { timeoutMs: 30_000 }
 
-/** Several addresses as one endpoint about which nothing is known. */
+/** Opens several addresses as one endpoint with the generic profile. */
 async function openUnknown(ports: readonly number[]) {
   const hosts = ports.map((port) => `127.0.0.1:${port}`)
   const endpoints = parsePgUrl(`postgres://u@${hosts.join(',')}/lab`, { environment: {} })
@@ -17,7 +17,7 @@ async function openUnknown(ports: readonly number[]) {
   return { target, hosts, endpoints }
 }
 
-test('nodes with tables of their own have a case each, and its state is read where it is', async () => {
+test('with node-local tables, each case runs on one node and its state is read there', async () => {
   const ports = [(await startServer()).port, (await startServer()).port]
   const { target, hosts, endpoints } = await openUnknown(ports)
   expect(target.profile.tables).toBe('local')
@@ -33,7 +33,7 @@ test('nodes with tables of their own have a case each, and its state is read whe
     expect(await target.state(scope)).toMatchObject([{ kind: 'state', node: hosts[turn % 2] }])
     if (turn > 0) await target.clean(scope)
   }
-  // The first one was left, as by a run that was killed, beside one on the other node.
+  // Simulate a killed run: the first scope was not cleaned, and this one is left on the other node.
   await target.reset({ schema: 'goldeneye_left', turn: 1 })
   const own = await OwnNamesOnEndpoint.open(endpoints)
   onTestFinished(() => own.close())
@@ -43,7 +43,7 @@ test('nodes with tables of their own have a case each, and its state is read whe
   expect(await own.find()).toEqual([])
 })
 
-test('nodes that share their tables are all read', async () => {
+test('with shared tables, the state is read from every node', async () => {
   const { port } = await startServer()
   const { target, hosts } = await openUnknown([port, port])
   expect(target.profile.tables).toBe('shared')

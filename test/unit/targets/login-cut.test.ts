@@ -2,7 +2,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import { startUp } from '../../../src/targets/postgres-protocol/connection/start-up.js'
 
-test('a login that the end of the run has cut is not called a refusal', async () => {
+test("a login interrupted by the run's deadline is not reported as a rejection", async () => {
   const over = new AbortController()
   const server = createServer((socket) => {
     socket.on('error', () => undefined)

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { ConnectFailure } from '../../../src/targets/postgres-protocol/connection/connect-failure.js'
 import { Openings } from '../../../src/targets/postgres-protocol/connection/openings.js'
 
-/** A login that fails while another client logs in, as where both change the server's catalog. */
+/** A login that fails if another is in progress, as when both change the server's catalog. */
 function touchyLogin(): () => Promise<string> {
   let busy = 0
   return async () => {
@@ -17,7 +17,7 @@ function touchyLogin(): () => Promise<string> {
   }
 }
 
-test('clients that disturb each other while they log in do so one after the other', async () => {
+test('logs in one client at a time after concurrent logins conflict', async () => {
   const openings = new Openings()
   const login = touchyLogin()
   await openings.open(login)
@@ -25,7 +25,7 @@ test('clients that disturb each other while they log in do so one after the othe
   expect(await Promise.all(all)).toEqual(['in', 'in', 'in', 'in', 'in'])
 })
 
-test('a refusal that no other client can have caused is passed on at once', async () => {
+test('does not retry a rejection that no concurrent login could have caused', async () => {
   const openings = new Openings()
   await openings.open(async () => 'in')
   let times = 0

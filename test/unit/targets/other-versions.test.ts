@@ -15,7 +15,7 @@ function withoutNetwork(): string {
   return versions
 }
 
-test('a version that cannot be installed: what to do instead', async () => {
+test('suggests an alternative if a version cannot be installed', async () => {
   const versions = withoutNetwork()
   const how = { versions, onInstall: () => undefined, flag: '--from' }
   await expect(libraryOfVersion('1.4.3', how)).rejects.toMatchObject({
@@ -24,7 +24,7 @@ test('a version that cannot be installed: what to do instead', async () => {
   })
 })
 
-test('a library is found under a name with its version, and one that is cut off is installed again', async () => {
+test('finds a library with a versioned name, and reinstalls a truncated one', async () => {
   const versions = withoutNetwork()
   const onInstall = vi.fn()
   const folder = join(versions, '1.4.0', 'node_modules', installedBindings())

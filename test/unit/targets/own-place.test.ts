@@ -7,7 +7,7 @@ import {
   verifyCatalogs,
 } from '../../../src/targets/postgres-protocol/default-catalog.js'
 
-/** A DuckDB that is asked as an endpoint is, and does something else with some statements. */
+/** A DuckDB that acts as an endpoint. `instead` can replace the statements that it runs. */
 async function endpoint(instead: (sql: string) => string = (sql) => sql) {
   const instance = await DuckDBInstance.create(':memory:')
   const connection = await instance.connect()
@@ -32,13 +32,13 @@ async function endpoint(instead: (sql: string) => string = (sql) => sql) {
 
 const NOTHING_LEFT = { rows: [['0'], ['0']] }
 
-test('an endpoint that does what it says has a place for a case, and nothing is left of the look', async () => {
+test('accepts a well-behaved endpoint and leaves nothing behind', async () => {
   const { query, countLeft } = await endpoint()
   await verifyOwnPlace('goldeneye_1', 'db:1', query)
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
 })
 
-test('an endpoint that acknowledges CREATE SCHEMA and does nothing is not tested', async () => {
+test('rejects an endpoint that acknowledges CREATE SCHEMA but ignores it', async () => {
   const { query, countLeft } = await endpoint((sql) =>
     sql.startsWith('CREATE SCHEMA') ? 'SELECT 1' : sql,
   )
@@ -48,7 +48,7 @@ test('an endpoint that acknowledges CREATE SCHEMA and does nothing is not tested
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
 })
 
-test('an endpoint that forgets the schema of a table is not tested, and the table is gone again', async () => {
+test('rejects an endpoint that puts a table in the wrong schema, and drops the table', async () => {
   const { query, countLeft } = await endpoint((sql) =>
     sql.startsWith('CREATE TABLE') ? sql.replace('"goldeneye_1".', '') : sql,
   )
@@ -56,7 +56,7 @@ test('an endpoint that forgets the schema of a table is not tested, and the tabl
   expect(await countLeft()).toMatchObject(NOTHING_LEFT)
 })
 
-test('nothing is made in a database whose tables feed something', async () => {
+test('rejects a database whose tables are streamed to consumers', async () => {
   const { query } = await endpoint()
   const verify = async () => verifyCatalogs('db:1', await findDefaultCatalogs(query))
   await verify()

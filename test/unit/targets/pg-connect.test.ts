@@ -25,7 +25,7 @@ async function listening<S extends Server | HttpServer>(server: S): Promise<numb
   return (server.address() as AddressInfo).port
 }
 
-/** The sentence and the hint for people. */
+/** Returns the user-facing message and hint. */
 async function refusal(url: string): Promise<string> {
   const error = await open(url).then(
     () => undefined,
@@ -36,14 +36,14 @@ async function refusal(url: string): Promise<string> {
   return `${message} ${hint}`
 }
 
-test('a port on which nothing listens', async () => {
+test('explains that nothing listens on the port', async () => {
   const server = createServer()
   const port = await listening(server)
   await new Promise<void>((resolve) => void server.close(() => resolve()))
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db`)).toContain('Nothing listens')
 })
 
-test('a server that ends at every start, as soon as a client is there', async () => {
+test('explains a server that exits as soon as a client connects', async () => {
   const server = createServer((socket) => {
     socket.on('error', () => undefined)
     server.close()
@@ -56,7 +56,7 @@ test('a server that ends at every start, as soon as a client is there', async ()
   )
 })
 
-test('a server that speaks HTTP', async () => {
+test('recognizes an HTTP server', async () => {
   const port = await listening(createHttpServer((_, response) => response.end('hello')))
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db`)).toContain(
     'not a PostgreSQL server: it speaks HTTP',
@@ -65,7 +65,7 @@ test('a server that speaks HTTP', async () => {
 
 test.each([
   [
-    'speaks SSH, whose first letter is that of a yes to TLS',
+    'speaks SSH, whose first letter also means that TLS is accepted',
     (socket: Socket) =>
       void socket
         .on('error', () => undefined)
@@ -74,24 +74,20 @@ test.each([
     'not of the protocol',
   ],
   ['closes the connection', (socket: Socket) => void socket.destroy(), 'it closes the connection'],
-  [
-    'says something else',
-    (socket: Socket) => void socket.resume().end('hello'),
-    'not of the protocol',
-  ],
-])('a server that %s', async (_, behave, expected) => {
+  ['sends garbage', (socket: Socket) => void socket.resume().end('hello'), 'not of the protocol'],
+])('explains a server that %s', async (_, behave, expected) => {
   const port = await listening(createServer(behave))
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db`)).toContain(expected)
 })
 
-test('TLS that the server does not have', async () => {
+test('explains that the server does not offer TLS', async () => {
   const { port } = await startServer()
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db?sslmode=require`)).toContain(
     'does not offer TLS',
   )
 })
 
-test('a wrong password, and a missing one', async () => {
+test('explains a wrong or missing password without revealing it', async () => {
   const { port } = await startServer(passwordsOf({ u: 'right' }))
   const wrong = await refusal(`postgres://u:hunter2@127.0.0.1:${port}/db`)
   expect(wrong).toContain('refuses the password of user "u"')
@@ -102,7 +98,7 @@ test('a wrong password, and a missing one', async () => {
   await target.close()
 })
 
-test('a server that repeats the password after the login', async () => {
+test('redacts the password if the server echoes it after the login', async () => {
   const { port } = await startServer(passwordsOf({ u: 'staple' }))
   const target = await open(`postgres://u:staple@127.0.0.1:${port}/db`)
   onTestFinished(() => target.close())
@@ -115,16 +111,16 @@ test('a server that repeats the password after the login', async () => {
   expect(await said('SELECT staple')).toContain('staple')
 })
 
-test('a profile that does not exist names those that do', () => {
+test('rejects an unknown profile name', () => {
   expect(() => profileNamed('oracle')).toThrow(UsageError)
   expect(profileNamed('lab').name).toBe('lab')
 })
 
-test('a server that asks for GSSAPI', async () => {
+test('explains that GSSAPI is unsupported', async () => {
   const port = await listening(
     createServer((socket) => {
       socket.on('error', () => undefined)
-      // To the question for TLS a no, to the name of the user AuthenticationGSS.
+      // Decline the SSLRequest, then respond to the startup message with AuthenticationGSS.
       socket.on('data', ({ length }) => {
         socket.write(length === 8 ? 'N' : Buffer.from([0x52, 0, 0, 0, 8, 0, 0, 0, 7]))
       })

@@ -6,7 +6,7 @@ import { postgres } from '../../../src/targets/profile/postgres.js'
 
 const AN_HOUR_MS = 3_600_000
 
-test('a login that is never answered ends with its node', async () => {
+test('closing a node aborts a login that gets no response', async () => {
   const silent = createServer()
   const connected = once(silent, 'connection')
   await once(silent.listen(0, '127.0.0.1'), 'listening')

@@ -46,7 +46,7 @@ UNION ALL SELECT database_name FROM duckdb_databases() ORDER BY 1`)
   return rows.map(({ name }) => name).filter((name) => name.startsWith('goldeneye_'))
 }
 
-/** A server, a target on it, and a session in a fresh scope. */
+/** Starts a server, connects a target, and opens a session in a fresh scope. */
 async function freshSession() {
   const server = await startServer()
   const target = await openTarget(server.port)
@@ -65,7 +65,7 @@ const shape = (outcome: Outcome): unknown => {
   return outcome.kind === 'done' ? outcome.affected : outcome.reason
 }
 
-/** The last of them is an internal error in DuckDB 1.5.6, after which the database answers nothing. */
+/** In DuckDB 1.5.6, the last of these causes an internal error that invalidates the database. */
 const INVALIDATING = [
   'CREATE TABLE t (v VARIANT)',
   'INSERT INTO t VALUES (1)',
@@ -73,7 +73,7 @@ const INVALIDATING = [
   'ALTER TABLE t ADD COLUMN l INTEGER[] DEFAULT [0]',
 ]
 
-test('an endpoint that nobody has seen is probed, and nothing of the probe is left', async () => {
+test('probes an unknown endpoint and leaves nothing behind', async () => {
   const { port } = await startServer()
   const target = await openTarget(port)
   expect([...target.profile.capabilities].sort()).toEqual(CAPABILITIES.toSorted())
@@ -83,7 +83,7 @@ test('an endpoint that nobody has seen is probed, and nothing of the probe is le
 })
 
 describe('a statement', () => {
-  test('keeps the results before an error, tags and counts', async () => {
+  test('keeps the results, tags and counts that precede an error', async () => {
     const { session } = await freshSession()
     const { outcomes, status } = await send(
       session,
@@ -112,7 +112,7 @@ describe('a statement', () => {
     }
   })
 
-  test('has the status byte of the endpoint', async () => {
+  test('reports the transaction status from the endpoint', async () => {
     const { session } = await freshSession()
     expect((await send(session, 'BEGIN')).status).toBe('T')
     expect((await send(session, 'SELECT nothing')).status).toBe('T')
@@ -120,13 +120,13 @@ describe('a statement', () => {
     expect((await send(session, 'ROLLBACK')).status).toBe('I')
   })
 
-  test('with a NUL never reaches the wire', async () => {
+  test('is never sent if it contains a NUL', async () => {
     const { session } = await freshSession()
     expect((await send(session, "SELECT 'a\0b'")).outcomes.map(shape)).toEqual(['parser'])
     expect((await send(session, 'SELECT 1')).outcomes.map(shape)).toEqual([[['1']]])
   })
 
-  test('that takes too long is cancelled, and its session goes on', async () => {
+  test('is canceled on timeout, and its session stays usable', async () => {
     const { session } = await freshSession()
     const { outcomes, status } = await session.send(statement(ENDLESS), { timeoutMs: 50 })
     expect(outcomes.map(shape)).toEqual(['timeout'])
@@ -134,7 +134,7 @@ describe('a statement', () => {
     expect((await send(session, 'SELECT 1')).outcomes.map(shape)).toEqual([[['1']]])
   })
 
-  test('that runs when the time is over is cancelled, which is not blamed on the endpoint', async () => {
+  test("is canceled at the run's deadline without blaming the endpoint", async () => {
     const { session } = await freshSession()
     const signal = AbortSignal.timeout(50)
     const { outcomes } = await session.send(statement(ENDLESS), { ...LIMITS, signal })
@@ -143,7 +143,7 @@ describe('a statement', () => {
   })
 })
 
-test('the state is the reference’s after the same statements, and not after others', async () => {
+test('the state matches the reference after the same statements, and differs after different ones', async () => {
   const { target, session } = await freshSession()
   const reference = await openDuckDBTarget({ name: 'reference', directory, threads: 1 })
   onTestFinished(() => reference.close())
@@ -170,13 +170,13 @@ test('the state is the reference’s after the same statements, and not after ot
   expect(changed).not.toEqual(referenceState)
 })
 
-test("a server that ends the connection when it is to send DuckDB's types still has them", async () => {
+test("detects DuckDB's types even if sending them makes the server disconnect", async () => {
   const server = await unrulyServer({ does: 'hangs up', at: /(?:HUGEINT|UTINYINT|\]\})\0/ })
   const { profile } = await openTarget(server.port)
   expect([profile.capabilities.has('duckdb-types'), server.times]).toEqual([true, 0])
 })
 
-test('the state is read from a server that knows a query only by its first word', async () => {
+test('reads the state from a server that recognizes a query only by its first word', async () => {
   const server = await unrulyServer({ does: 'hangs up', at: /^Q.{4}\s/s })
   const target = await openTarget(server.port)
   await target.reset(SCOPE)
@@ -184,8 +184,8 @@ test('the state is read from a server that knows a query only by its first word'
   expect(await target.state(SCOPE)).toMatchObject([{ kind: 'state' }])
 })
 
-describe('what is dropped', () => {
-  test('is the scope and what carries its name, and nothing else', async () => {
+describe('cleanup', () => {
+  test('drops the scope and the objects named after it, and nothing else', async () => {
     const { server, target, session } = await freshSession()
     const somebody = await openTarget(server.port, { containment: UNPROTECTED })
     const beside = await somebody.open('any', SCOPE)
@@ -202,7 +202,7 @@ describe('what is dropped', () => {
     expect(outcomes.map(shape)).toEqual([[['${schema}'], ['goldeneye_10'], ['not_ours']]])
   })
 
-  test('is never a schema that is not named for us', async () => {
+  test("never drops a schema without goldeneye's prefix", async () => {
     const { port } = await startServer()
     const target = await openTarget(port)
     await expect(target.reset({ schema: 'public' })).rejects.toThrow('not ours')
@@ -210,7 +210,7 @@ describe('what is dropped', () => {
   })
 })
 
-test('a server that goes away is an unknown outcome, and then a lost target', async () => {
+test('a stopped server causes unknown outcomes and then a lost target', async () => {
   const { server, target, session } = await freshSession()
   const running = send(session, ENDLESS)
   await server.stop()
@@ -222,7 +222,7 @@ test('a server that goes away is an unknown outcome, and then a lost target', as
   await expect(target.reset(SCOPE)).rejects.toThrow(TargetLost)
 })
 
-/** The port of a relay that closes the connection once, when the server has executed this text and answers. */
+/** Starts a relay that drops the connection once, when the server responds to this SQL. Returns its port. */
 async function losingAnswerTo(text: string, port: number): Promise<number> {
   let isLost = false
   const relay = createServer((client) => {
@@ -242,8 +242,8 @@ async function losingAnswerTo(text: string, port: number): Promise<number> {
   return (relay.address() as AddressInfo).port
 }
 
-describe('the schema of a scope', () => {
-  test('is used and dropped where it was made and the answer was lost', async () => {
+describe("a scope's schema", () => {
+  test('is used and dropped even if the response to CREATE SCHEMA was lost', async () => {
     const { port } = await startServer()
     const target = await openTarget(await losingAnswerTo(`CREATE SCHEMA "${SCOPE.schema}"`, port))
     await target.reset(SCOPE)
@@ -254,7 +254,7 @@ describe('the schema of a scope', () => {
     expect(await ownNames(port)).toEqual([])
   })
 
-  test('is no leftover where it was dropped and the answer was lost', async () => {
+  test('is not a leftover if only the response to DROP SCHEMA was lost', async () => {
     const { port } = await startServer()
     const target = await openTarget(await losingAnswerTo(`DROP SCHEMA "${SCOPE.schema}"`, port))
     await target.reset(SCOPE)
@@ -262,7 +262,7 @@ describe('the schema of a scope', () => {
     expect([target.leftovers, await ownNames(port)]).toEqual([[], []])
   })
 
-  test('is dropped at the end where that failed after its case', async () => {
+  test('is dropped at the end if cleanup after its case failed', async () => {
     const { port } = await startServer()
     const target = await openTarget(await losingAnswerTo("SELECT 'DETACH'", port))
     await target.reset(SCOPE)
@@ -272,7 +272,7 @@ describe('the schema of a scope', () => {
     expect([target.leftovers, await ownNames(port)]).toEqual([[], []])
   })
 
-  test('is dropped at the end where it has come back, as after a ROLLBACK on a pooled connection', async () => {
+  test('is dropped at the end if it reappears, as after a ROLLBACK on a pooled connection', async () => {
     const { port } = await startServer()
     const [target, other] = [await openTarget(port), await openTarget(port)]
     await target.reset(SCOPE)
@@ -283,7 +283,7 @@ describe('the schema of a scope', () => {
     expect([target.leftovers, await ownNames(port)]).toEqual([[], [`${SCOPE.schema}0`]])
   })
 
-  test('is reported where the check at the end gets no answer', async () => {
+  test('is reported as a leftover if the final check gets no response', async () => {
     const server = await startServer()
     const target = await openTarget(server.port)
     await target.reset(SCOPE)
@@ -294,7 +294,7 @@ describe('the schema of a scope', () => {
     expect(target.leftovers).toHaveLength(1)
   })
 
-  test('is not taken over from somebody else, however often it is tried', async () => {
+  test('is never taken over from another client, even on retry', async () => {
     const { server } = await freshSession()
     const other = await openTarget(server.port)
     await expect(other.reset(SCOPE)).rejects.toThrow('already exists')
@@ -319,8 +319,8 @@ test('sessions go to the nodes that the plan chose', async () => {
   expect([await nodeOf('follower'), await nodeOf('follower')].sort()).toEqual(hosts.slice(1).sort())
 })
 
-describe('an internal error of the DuckDB inside', () => {
-  test('is a crash where it invalidates the database, and later statements are not blamed', async () => {
+describe("an internal error in the server's DuckDB", () => {
+  test('is a crash if it invalidates the database, and later statements are not blamed', async () => {
     const { target, session } = await freshSession()
     const other = await target.open('any', SCOPE)
     for (const sql of INVALIDATING.slice(0, -1)) await send(session, sql)
@@ -334,7 +334,7 @@ describe('an internal error of the DuckDB inside', () => {
     await expect(target.reset({ schema: 'goldeneye_2' })).rejects.toThrow(/answers nothing until/)
   })
 
-  test('is an error where the database goes on', async () => {
+  test('is an ordinary error if the database keeps working', async () => {
     const { session } = await freshSession()
     await send(session, 'CREATE SEQUENCE s')
     const { outcomes } = await send(session, 'ALTER SEQUENCE s OWNED BY a.b.c')

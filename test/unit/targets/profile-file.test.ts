@@ -39,7 +39,7 @@ function written(name: string, text: string): string {
   return path
 }
 
-test('what is refused is kept, in a newer format that an older goldeneye does not misread', () => {
+test('stores rejected features in format 2, so that older versions do not misread the file', () => {
   const refused = [{ needs: ['function:list_sum'], because: 'the endpoint refuses it: no' }]
   const text = printProfileFile({ ...FILE, refused })
   expect(text).toContain('"goldeneye": "profile 2"')
@@ -48,7 +48,7 @@ test('what is refused is kept, in a newer format that an older goldeneye does no
   expect(profileNamed(path).refused).toEqual(refused)
 })
 
-test('a file is sorted, and has a line for each type', () => {
+test('prints a sorted file with one line per type', () => {
   expect(printProfileFile(FILE)).toMatchInlineSnapshot(`
     "{
       "goldeneye": "profile 1",
@@ -74,14 +74,14 @@ test('a file is sorted, and has a line for each type', () => {
   `)
 })
 
-test('what is written is read back, and written the same again', () => {
+test('round-trips a profile file', () => {
   const path = written('acme.profile.json', printProfileFile(FILE))
   const read = readProfileFile(path)
   expect(profileChanges(FILE, read)).toEqual([])
   expect(printProfileFile(read)).toBe(printProfileFile(FILE))
 })
 
-test('as a profile: types by their keys, and only the losses that all of a key have', () => {
+test('merges types by key and keeps only the losses that they all share', () => {
   const profile = profileNamed(written('acme.profile.json', printProfileFile(FILE)))
   expect(profile).toMatchObject({ name: 'acme', batches: 'transaction', reads: 'local' })
   expect(profile.capabilities).toEqual(new Set(['cancel', 'transactions']))
@@ -101,18 +101,18 @@ test.each([
   ['an unknown member', printProfileFile(FILE).replace('"reads"', '"raeds"'), 'raeds'],
   ['an unknown capability', printProfileFile(FILE).replace('"cancel"', '"fly"'), 'capabilities.0'],
   ['no type', printProfileFile(FILE).replace('"BLOB"', '"BL OB("'), '"BL OB(" is no type'],
-])('a file with %s is refused in a sentence', (name, text, says) => {
+])('rejects a file with %s and explains why', (name, text, says) => {
   const path = written(`${name}.json`, text)
   const read = () => readProfileFile(path)
   expect(read).toThrow(UsageError)
   expect(read).toThrow(says)
 })
 
-test('a file that is not there', () => {
+test('reports a missing file', () => {
   expect(() => profileNamed(join(folder, 'none.json'))).toThrow('there is no profile file')
 })
 
-test('what changed, line by line; the version is no change', () => {
+test('lists changes line by line and ignores the version', () => {
   const { BLOB: _, ...types } = FILE.types
   const after: ProfileFile = {
     ...FILE,

@@ -14,7 +14,7 @@ afterAll(() => {
   instance.closeSync()
 })
 
-/** The text of each row of a query. */
+/** Serializes each row of a query. */
 async function textsOf(query: string): Promise<readonly string[]> {
   const described = await connection.runAndReadAll(`DESCRIBE ${query}`)
   const columns = described.getRows().map(([name, type]) => ({
@@ -27,7 +27,7 @@ async function textsOf(query: string): Promise<readonly string[]> {
   return texts.getRows().map(([text]) => String(text))
 }
 
-test('every type of DuckDB has a text, and NULL another one', async () => {
+test('serializes every DuckDB type, and NULL differently from any value', async () => {
   const names = await connection.runAndReadAll('DESCRIBE FROM test_all_types()')
   for (const [name] of names.getRows()) {
     const texts = await textsOf(`SELECT "${name}" FROM test_all_types()`)
@@ -36,7 +36,7 @@ test('every type of DuckDB has a text, and NULL another one', async () => {
   }
 })
 
-test('a text within a nested value is not quoted', async () => {
+test('does not quote strings inside nested values', async () => {
   const [text] = await textsOf(String.raw`SELECT ['a\b', 'it''s'] AS l, {'a': 'x, y'} AS s`)
   expect(text).toContain(String.raw`a\b`)
   expect(text).toContain("it's")
@@ -52,6 +52,6 @@ test.each([
   ["MAP {'a': 'b'}", "MAP {'b': 'a'}"],
   ['[0.0::DOUBLE]', "['-0'::DOUBLE]"],
   ["[INTERVAL '1' MONTH]", "[INTERVAL '30' DAY]"],
-])('%s and %s have different texts', async (one, other) => {
+])('%s and %s serialize differently', async (one, other) => {
   expect(await textsOf(`SELECT ${one} AS v`)).not.toEqual(await textsOf(`SELECT ${other} AS v`))
 })

@@ -11,7 +11,7 @@ type Environment = Readonly<Record<string, string>>
 
 const parse = (url: string, environment: Environment = {}) => parsePgUrl(url, { environment })
 
-/** What is refused, and what to do instead. */
+/** Returns the error message and hint for a URL. */
 function refusalOf(url: string, environment?: Environment): string {
   try {
     parse(url, environment)
@@ -36,7 +36,7 @@ test.each<[string, string]>([
   ['postgres://here/db?hostaddr=127.0.0.1', 'here:5432'],
   ['postgres://before/db?host=behind', 'behind:5432'],
   ['POSTGRESQL://h?user=me@corp.example', 'h:5432'],
-])('%s is %s', (url, addresses) => {
+])('parses %s as %s', (url, addresses) => {
   expect(parse(url).map(addressOf).join()).toBe(addresses)
 })
 
@@ -57,24 +57,24 @@ test.each<[string, string]>([
   ['sslrootcert=system&sslmode=require', 'sslmode=require is too weak for sslrootcert=system'],
   ['application_name=50%', 'a percent sign that encodes nothing. Write % as %25.'],
   ['password=se&cret=1', 'may be a part of a password. Write / as %2F, ? as %3F, & as %26'],
-])('?%s is refused by name: %s', (query, said) => {
+])('rejects ?%s and names the problem: %s', (query, said) => {
   expect(refusalOf(`postgres://h/db?${query}`)).toContain(said)
 })
 
-test('what the environment asks for and nobody can do is refused, too, and the variable is named', () => {
+test('rejects unsupported settings from the environment and names the variable', () => {
   expect(refusalOf('postgres://h/db', { PGSSLNEGOTIATION: 'direct' })).toContain('PGSSLNEGOTIATION')
   expect(refusalOf('postgres://h/db', { PGREQUIREPEER: 'postgres' })).toContain('PGREQUIREPEER')
   expect(parse('postgres://h/db', { PGREQUIRESSL: '1' })).toMatchObject([{ sslMode: 'require' }])
 })
 
-test('sslrootcert=system is the file of authorities of this system, and everything is checked', () => {
+test("sslrootcert=system uses the system's CA file and implies verify-full", () => {
   const environment = { SSL_CERT_FILE: '/c.pem' }
   expect(parse('postgres://h/db?sslrootcert=system', environment)).toMatchObject([
     { sslMode: 'verify-full', sslRootCert: '/c.pem' },
   ])
 })
 
-test('who connects is the user of the system, and the database is called like the user', () => {
+test('defaults to the system user and a database of the same name', () => {
   const around = { environment: {}, systemUser: 'me' }
   expect(parsePgUrl('postgres://h', around)).toMatchObject([{ user: 'me', database: 'me' }])
 })
@@ -82,7 +82,7 @@ test('who connects is the user of the system, and the database is called like th
 /** libpq cannot carry a NUL. */
 const word = fc.string({ unit: 'binary', minLength: 1 }).filter((text) => !text.includes('\0'))
 
-test('every value is read as it was encoded, wherever it stands', () =>
+test('decodes every value, before or after the question mark', () =>
   fc.assert(
     fc.property(word, word, word, (user, password, dbname) => {
       const [u, p, d] = [user, password, dbname].map(encodeURIComponent)
@@ -95,7 +95,7 @@ test('every value is read as it was encoded, wherever it stands', () =>
 
 const SECRET = 'Zq7secret'
 
-test('a password that is not encoded is read or refused, and never repeated', () =>
+test('parses or rejects an unencoded password, and never echoes it', () =>
   fc.assert(
     fc.property(fc.string(), fc.string(), (left, right) => {
       const url = `postgres://u:${left}${SECRET}${right}@h/db`

@@ -27,7 +27,7 @@ export function int32(value: number): Buffer {
   return bytes
 }
 
-/** Columns of type text, or in binary. */
+/** Describes text columns, in text or binary format. */
 export function rowDescription(names: readonly string[], format: 0 | 1 = 0): Buffer {
   const columns = names.map((name) =>
     Buffer.concat([
@@ -52,18 +52,21 @@ export const ready = (status = 'I') => message('Z', status)
 export const failure = (text: string, code = '22P02') =>
   message('E', `SERROR\0C${code}\0M${text}\0\0`)
 
-/** What a server says to each message of the client, given its type and contents. */
+/** Returns the server's response to a client message, given its type and body. */
 export type Script = (type: string, body: Buffer, socket: Socket) => Buffer | undefined
 
 export interface Backend {
   readonly port: number
-  /** Messages of the client after its start-up, as their types. */
+  /** The types of the client's messages after startup. */
   readonly heard: string[]
-  /** Cancel requests that came. */
+  /** The number of cancel requests received. */
   cancels: number
 }
 
-/** A raw TCP server that speaks just enough of the protocol to say wrong things. Gone when the test ends. */
+/**
+ * Starts a raw TCP server that speaks just enough of the protocol to send invalid responses. It
+ * stops when the test ends.
+ */
 export async function startBackend(script: Script): Promise<Backend> {
   const sockets = new Set<Socket>()
   const backend = { port: 0, heard: [] as string[], cancels: 0 }
@@ -117,7 +120,7 @@ function speak(socket: Socket, script: Script, backend: Backend): void {
   }
 }
 
-/** A connection to such a server, closed when the test ends. */
+/** Connects to such a server. The connection closes when the test ends. */
 export async function linkTo({ port }: Pick<Backend, 'port'>): Promise<PgLink> {
   const settings = { host: '127.0.0.1', port, user: 'u', database: 'd', sslMode: 'prefer' } as const
   const link = await PgLink.open(settings)
@@ -133,7 +136,7 @@ export function run(
   return link.run({ text: 'SELECT 1', delivery: 'simple', parameters: [], ...statement }, limits)
 }
 
-/** An outcome in one short line. */
+/** Formats an outcome as one short line. */
 export function lineOf(outcome: Outcome): string {
   switch (outcome.kind) {
     case 'rows':

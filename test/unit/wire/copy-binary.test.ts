@@ -24,7 +24,7 @@ function rowBytes(cells: Cells): Buffer {
 const bytes = fc.uint8Array({ maxLength: 9 }).map((all) => Buffer.from(all).toString('latin1'))
 const rows = fc.array(fc.array(fc.option(bytes), { minLength: 2, maxLength: 2 }), { maxLength: 5 })
 
-test('rows are read', () => {
+test('parses rows', () => {
   fc.assert(
     fc.property(rows, (all) => {
       const sent = Buffer.concat([HEADER, ...all.map(rowBytes), TRAILER])
@@ -40,6 +40,6 @@ test.each<[what: string, sent: Buffer]>([
   ['something behind its end', Buffer.concat([HEADER, TRAILER, TRAILER])],
   ['no end', Buffer.concat([HEADER, rowBytes(['a', null])])],
   ['no end', Buffer.concat([HEADER, rowBytes(['a', null]), int(2, 2)])],
-])('broken: %s', (what, sent) => {
+])('rejects malformed data: %s', (what, sent) => {
   expect(() => copyBinaryRows(sent, 2)).toThrow(what)
 })

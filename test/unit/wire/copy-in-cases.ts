@@ -9,13 +9,13 @@ export interface CopyInCase {
   readonly table: string
   readonly copy: string
   readonly data: CopyData
-  /** By default all columns of `t`, without an order. */
+  /** Defaults to all columns of `t`, unordered. */
   readonly read?: string
 }
 
 const text = (...lines: readonly string[]): CopyData => ({ text: `${lines.join('\n')}\n` })
 
-/** One field of a binary row: null, or its bytes in hexadecimal with spaces where it helps the reader. */
+/** One field of a binary row: null, or its bytes in hex with optional spaces for readability. */
 type BinaryField = string | null
 
 function binary(...rows: readonly (readonly BinaryField[])[]): CopyData {
@@ -35,7 +35,7 @@ const utf8 = (value: string) => Buffer.from(value).toString('hex')
 
 const TWO = 'a INTEGER, b VARCHAR'
 
-/** What PostgreSQL and DuckDB can both do, with the types that both have. */
+/** Cases that both PostgreSQL and DuckDB support, using types that both have. */
 export const COPY_IN_CASES: readonly CopyInCase[] = [
   {
     name: 'NULL, empty text, escapes',
@@ -178,7 +178,7 @@ export const COPY_IN_CASES: readonly CopyInCase[] = [
   },
 ]
 
-/** Data that no server may take. Nothing of it is stored. */
+/** Data that every server must reject without storing any of it. */
 export const WRONG_COPY_DATA: readonly CopyInCase[] = [
   ['a text for an INTEGER', 'COPY t FROM STDIN', text('1\tone', 'x\ttwo')],
   ['a field too few', 'COPY t FROM STDIN', text('1\tone', '2')],
@@ -199,7 +199,7 @@ export const WRONG_COPY_DATA: readonly CopyInCase[] = [
   data: data as CopyData,
 }))
 
-/** Both sides after a COPY: what it answered, and what the table has. Their rows are written in the same way. */
+/** Runs a COPY on both sides, and returns each side's response and table contents in a comparable form. */
 export async function playCopy(
   { subject, reference }: { readonly subject: Session; readonly reference: Session },
   { table, copy, data, read = 'SELECT * FROM t' }: CopyInCase,

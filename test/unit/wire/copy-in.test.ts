@@ -50,7 +50,7 @@ test.each([
   ['pipeline', {}],
   ['pipeline', { wire: { sync: 'each' } }],
   ['simple', {}],
-] as const)('what stands around a COPY, sent as %s %o', async (delivery, more) => {
+] as const)('runs the statements around a COPY, sent as %s %o', async (delivery, more) => {
   const sql = `DROP TABLE IF EXISTS t; CREATE TABLE t (a INTEGER); COPY t FROM STDIN; INSERT INTO t VALUES (3);
     COPY t FROM STDIN; SELECT sum(a) AS s FROM t`
   for (const session of [sides.subject, sides.reference]) {
@@ -66,7 +66,7 @@ test.each([
   }
 })
 
-test('an error in the data ends the transaction', async () => {
+test('an error in the data aborts the transaction', async () => {
   for (const session of [sides.subject, sides.reference]) {
     const send = (sql: string, copyData?: CopyData) =>
       session.send(statement(sql, { copyData }), { timeoutMs: 20_000 })
@@ -80,7 +80,7 @@ test('an error in the data ends the transaction', async () => {
 })
 
 describe.each(['simple', 'extended', 'prepared', 'pipeline'] as const)(
-  'delivery %s',
+  'protocol mode %s',
   (delivery) => {
     test.each(COPY_IN_CASES)('$name', async (copied) => {
       const { subject, reference } = await playCopy(sides, copied, delivery)

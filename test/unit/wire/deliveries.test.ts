@@ -17,7 +17,7 @@ import { generic } from '../../../src/targets/profile/generic.js'
 import { linesOf } from './backend.js'
 
 const ENDLESS = 'SELECT count(*) FROM range(1000000000000) a, range(1000000) b'
-/** Not probed, because nothing here depends on what it can do. */
+/** Skips probing, because these tests do not depend on the server's capabilities. */
 const PROFILE: Profile = { ...generic, name: 'lab' }
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-ways-'))
@@ -27,7 +27,7 @@ interface Sides {
   readonly reference: Session
 }
 
-/** One server and one DuckDB for the whole file; what was opened last is closed first. */
+/** One server and one DuckDB for the whole file. They are closed in reverse order. */
 const targets: Target[] = []
 const closings: (() => Promise<void>)[] = []
 let scopeCount = 0
@@ -51,7 +51,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-/** A session on each side, in a clean scope that is gone when the test ends. */
+/** Opens a session on each side, in a fresh scope that is dropped when the test ends. */
 async function openSides(): Promise<Sides> {
   scopeCount += 1
   const scope = { schema: `goldeneye_ways_${scopeCount}` }
@@ -71,7 +71,7 @@ async function both({ subject, reference }: Sides, sql: string, more: Partial<St
   return { subject: await send(subject, sql, more), reference: await send(reference, sql, more) }
 }
 
-/** Both sides’ answers in one line each; the same text where they agree. */
+/** Asserts that both sides return the same results, and returns them as one line. */
 async function lines(sides: Sides, sql: string, more: Partial<Statement> = {}) {
   const { subject, reference } = await both(sides, sql, more)
   const shown = (reply: Reply) =>
@@ -109,7 +109,7 @@ const WAYS: readonly Partial<Statement>[] = [
   ]),
 ]
 
-test('every way to send a statement has the rows of DuckDB', async () => {
+test('every protocol mode returns the same rows as DuckDB', async () => {
   const sides = await openSides()
   expect(await lines(sides, `${TYPES}; ${FILL}`)).toBe('CREATE TABLE, INSERT 7, I')
   const sql = 'SELECT * FROM t ORDER BY a'
@@ -127,7 +127,7 @@ test('every way to send a statement has the rows of DuckDB', async () => {
   }
 })
 
-test('parameters are the same as text and in binary', async () => {
+test('text and binary parameters give the same results', async () => {
   const sides = await openSides()
   const params = [
     { type: 'INTEGER', text: '-5' },
@@ -148,7 +148,7 @@ test('parameters are the same as text and in binary', async () => {
   }
 })
 
-test('a pipeline ends at its first error, or goes on behind its next Sync', async () => {
+test('a pipeline stops at its first error, or resumes after its next Sync', async () => {
   const sides = await openSides()
   await lines(sides, 'CREATE TABLE t (a INTEGER)')
   const sql = "INSERT INTO t VALUES (1); SELECT 'x'::INTEGER; INSERT INTO t VALUES (2) RETURNING a"
@@ -161,7 +161,7 @@ test('a pipeline ends at its first error, or goes on behind its next Sync', asyn
   expect(await lines(sides, 'COMMIT')).toBe('ROLLBACK, I')
 })
 
-test('an abandoned portal has shown its first page, and nothing stays of it', async () => {
+test('an abandoned portal returns its first page and does not affect later statements', async () => {
   const sides = await openSides()
   const page = { delivery: 'extended', wire: { fetchRows: 2, abandon: true } } as const
   for (const around of ['BEGIN', 'COMMIT']) {
@@ -171,7 +171,7 @@ test('an abandoned portal has shown its first page, and nothing stays of it', as
   }
 })
 
-test('a description executes nothing', async () => {
+test('Describe executes nothing', async () => {
   const sides = await openSides()
   await lines(sides, 'CREATE TABLE t (a INTEGER)')
   for (const delivery of ['extended', 'prepared'] as const) {
@@ -197,7 +197,7 @@ test('a description executes nothing', async () => {
   expect(await lines(sides, 'FROM t')).toBe('[], I')
 })
 
-test('a named statement sees what has changed since', async () => {
+test('a named statement sees changes made after it was prepared', async () => {
   const sides = await openSides()
   const sql = 'SELECT * FROM t ORDER BY a DESC'
   await lines(sides, 'CREATE TABLE t (a INTEGER); INSERT INTO t VALUES (1)')
@@ -208,7 +208,7 @@ test('a named statement sees what has changed since', async () => {
   expect(await lines(sides, sql, { delivery: 'prepared' })).toBe('[["7"],["2"]], I')
 })
 
-test('a cancel stops what runs, and never what comes after it', async () => {
+test('a cancel stops the running statement and never the next one', async () => {
   const sides = await openSides()
   for (const delivery of ['simple', 'extended', 'pipeline'] as const) {
     expect(await lines(sides, ENDLESS, { delivery, wire: { cancelAfterMs: 20 } })).toBe(
@@ -219,7 +219,7 @@ test('a cancel stops what runs, and never what comes after it', async () => {
   for (let i = 0; i < 20; i += 1) {
     await sides.subject.cancel()
     await sides.reference.cancel()
-    // Whether it comes in time is open.
+    // This cancel may or may not arrive in time.
     await both(sides, 'SELECT 1', { wire: { cancelAfterMs: 0 } })
     expect(await lines(sides, 'SELECT 1')).toBe('[["1"]], I')
   }

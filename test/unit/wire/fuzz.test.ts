@@ -22,7 +22,7 @@ const ANSWERS: readonly (readonly [owed: readonly OwedAnswer[], bytes: Buffer])[
   [EXTENDED, Buffer.concat([message('1'), message('2'), ...RESULT, complete('SELECT 2'), ready()])],
 ]
 
-/** Reads bytes that come in pieces of these sizes. */
+/** Parses bytes that arrive in chunks of these sizes. */
 function read(
   owed: readonly OwedAnswer[],
   bytes: Buffer,
@@ -43,7 +43,7 @@ function read(
 
 const sizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 })
 
-test.each(ANSWERS)('an answer is the same however it is cut', (owed, bytes) => {
+test.each(ANSWERS)('parses a response identically however it is chunked', (owed, bytes) => {
   const whole = read(owed, bytes, [])
   fc.assert(
     fc.property(sizes, (cut) => {
@@ -53,7 +53,7 @@ test.each(ANSWERS)('an answer is the same however it is cut', (owed, bytes) => {
 })
 
 test.each(ANSWERS)(
-  'wrong bytes are a violation or another answer, and nothing else',
+  'corrupted bytes cause a violation or a different result, but never a crash',
   (owed, bytes) => {
     const changes = fc.array(fc.tuple(fc.nat(bytes.length - 1), fc.nat(255)), {
       minLength: 1,
@@ -74,7 +74,7 @@ test.each(ANSWERS)(
   },
 )
 
-test('no more rows are held than memory is meant for', () => {
+test('limits the memory used by buffered rows', () => {
   const names = Array.from({ length: 1000 }, () => 'a')
   const row = dataRow(...names.map(() => null))
   const answers = new Answers(SIMPLE)

@@ -21,7 +21,7 @@ const ROW = dataRow('1')
 const BAD_UTF8 = Buffer.from([0x61, 0xff, 0x62])
 const all = (...parts: readonly Buffer[]) => Buffer.concat(parts)
 
-/** A server whose first answer is malformed; all later ones are `SELECT 1`. */
+/** Connects to a server whose first response is `first`. All later responses are those for `SELECT 1`. */
 async function answeredBy(first: Buffer, { isClosed = false } = {}) {
   let isFirst = true
   const backend = await startBackend((type, _, socket) => {
@@ -34,11 +34,11 @@ async function answeredBy(first: Buffer, { isClosed = false } = {}) {
   return linkTo(backend)
 }
 
-describe('a message that breaks the conversation is a violation, and the connection ends', () => {
+describe('an unparsable or unexpected message is a violation that closes the connection', () => {
   test.each<[name: string, answer: Buffer, what: string]>([
     ['of an unknown type', Buffer.from('?\0\0\0\x04'), "no message has the type '?'"],
     [
-      'that is no protocol',
+      'from a different protocol',
       Buffer.from('HTTP/1.1 400'),
       "a message of type 'H' cannot have the length 1414811695",
     ],
@@ -53,65 +53,65 @@ describe('a message that breaks the conversation is a violation, and the connect
       "a message of type 'D' cannot have the length 4294967295",
     ],
     [
-      'with a length that cuts it short',
+      'with a length that truncates it',
       all(T.subarray(0, 1), int32(10), T.subarray(5)),
       "a message of type 'T' is shorter than what it must hold",
     ],
     [
-      'with a length that its type cannot have',
+      'with an invalid length for its type',
       Buffer.from('Z\0\0\0\x04'),
       "a message of type 'Z' cannot have the length 4",
     ],
     [
-      'that is longer than what it holds',
+      'with trailing bytes',
       message('C', 'SELECT 1\0x'),
       "a message of type 'C' is longer than what it holds",
     ],
     [
-      'with a text that does not end',
+      'with an unterminated string',
       message('C', 'SELECT 1'),
       "a message of type 'C' has a text without its end",
     ],
     [
-      'with more columns than it holds',
+      'with fewer columns than it declares',
       message('T', int16(2), T.subarray(7)),
       "a message of type 'T' has a text without its end",
     ],
     [
-      'with a format that there is not',
+      'with an unknown format',
       rowDescription(['a'], 7 as 1),
       "a message of type 'T' names a format 7",
     ],
     [
-      'with a status that there is not',
+      'with an unknown transaction status',
       all(T, ROW, complete('SELECT 1'), ready('X')),
       "a message of type 'Z' says 'X', which is no transaction status",
     ],
     [
-      'of a row without columns',
+      'DataRow without a RowDescription',
       all(ROW, complete('SELECT 1'), ready()),
       "a message of type 'D' has no place here",
     ],
     [
-      'of the end of a command twice, after the last',
+      'CommandComplete after ReadyForQuery',
       all(T, complete('SELECT 0'), ready(), complete('SELECT 0')),
       "a message of type 'C' that nobody asked for",
     ],
     ['of a second description', all(T, T), "a message of type 'T' has no place here"],
     [
-      'of readiness in the midst of rows',
+      'ReadyForQuery in the middle of a result',
       all(T, ROW, ready()),
       "a message of type 'Z' has no place here",
     ],
     ['of readiness without an answer', ready(), "a message of type 'Z' has no place here"],
     ['of the extended protocol', message('1'), "a message of type '1' has no place here"],
     [
-      'of an error after an error',
+      'a second ErrorResponse',
       all(failure('x'), failure('y')),
       "a message of type 'E' has no place here",
     ],
     [
-      'of authentication',
+      'an authentication message after startup',
       message('R', int32(0)),
       "a message of type 'R' belongs to the start of a connection or to replication",
     ],
@@ -129,25 +129,25 @@ describe('a message that breaks the conversation is a violation, and the connect
     expect(linesOf(await run(link))).toEqual(['unknown connection-lost'])
   })
 
-  test('shows its bytes', async () => {
+  test('reports its bytes', async () => {
     const link = await answeredBy(Buffer.from('Z\0\0\0\x04abc'))
     expect((await run(link)).outcomes).toMatchObject([{ hex: '5a00000004616263' }])
   })
 
-  test('shows only the first of many bytes', async () => {
+  test('reports only the first bytes of a long message', async () => {
     const link = await answeredBy(message('C', 'x'.repeat(5000)))
     const [outcome] = (await run(link)).outcomes
     expect(outcome).toHaveProperty('hex.length', 512)
   })
 
-  test('when the connection is closed in the midst of it', async () => {
+  test('when the connection closes mid-message', async () => {
     const link = await answeredBy(all(T, ROW.subarray(0, 9)), { isClosed: true })
     expect(linesOf(await run(link))).toEqual([
       'violation: the beginning of a message came, 9 bytes, and then the connection was closed',
     ])
   })
 
-  test('when nothing more of it comes, long before the time of the statement is over', async () => {
+  test('when the server stalls mid-message, long before the statement timeout', async () => {
     const link = await answeredBy(all(T, ROW.subarray(0, 9)))
     const reply = await run(link, {}, { timeoutMs: 3_600_000, cancelGraceMs: 30 })
     expect(linesOf(reply)).toEqual([
@@ -155,7 +155,7 @@ describe('a message that breaks the conversation is a violation, and the connect
     ])
   })
 
-  test('when nothing more of it comes until that', async () => {
+  test('when the server stalls mid-message until the statement timeout', async () => {
     const link = await answeredBy(all(T, ROW.subarray(0, 9)))
     const reply = await run(link, {}, { timeoutMs: 30, cancelGraceMs: 30 })
     expect(linesOf(reply)).toEqual([
@@ -163,7 +163,7 @@ describe('a message that breaks the conversation is a violation, and the connect
     ])
   })
 
-  test('that comes while nothing was asked is told at the next statement', async () => {
+  test('a message received while idle is reported with the next statement', async () => {
     const backend = await startBackend((type, _, socket) => {
       if (type !== 'Q') return undefined
       setImmediate(() => socket.write(ready()))
@@ -173,31 +173,31 @@ describe('a message that breaks the conversation is a violation, and the connect
     const first = linesOf(await run(link))
     while (link.death === undefined) await new Promise((resolve) => setImmediate(resolve))
     const violation = "violation: a message of type 'Z' that nobody asked for"
-    // The system may have put both answers into one packet.
+    // The OS may have put both responses in one packet.
     const expected = first.length > 1 ? ['unknown connection-lost'] : [violation]
     expect(linesOf(await run(link))).toEqual(expected)
   })
 })
 
-describe('what is wrong inside of a message is the outcome of its statement, and the session goes on', () => {
+describe("a violation inside a message becomes the statement's outcome, and the session continues", () => {
   test.each<[name: string, answer: Buffer, what: string]>([
     [
-      'a row with more columns',
+      'a row with too many columns',
       all(T, dataRow('1', '2'), complete('SELECT 1')),
       'a row has 2 columns where 1 were described',
     ],
     [
-      'a row with fewer columns',
+      'a row with too few columns',
       all(T, dataRow(), complete('SELECT 1')),
       'a row has 0 columns where 1 were described',
     ],
     [
-      'a row that is no UTF-8',
+      'a row with invalid UTF-8',
       all(T, dataRow(BAD_UTF8), complete('SELECT 1')),
       'a row has text in column 1 that is not UTF-8',
     ],
     [
-      'a wide row that is no UTF-8',
+      'a wide row with invalid UTF-8',
       all(rowDescription(['a', 'b', 'c']), dataRow('1', null, BAD_UTF8), complete('SELECT 1')),
       'a row has text in column 3 that is not UTF-8',
     ],
@@ -207,7 +207,7 @@ describe('what is wrong inside of a message is the outcome of its statement, and
       'a row has a cell of 9 bytes',
     ],
     [
-      'a cell of a negative length',
+      'a cell with a negative length',
       all(T, message('D', int16(1), int32(-2)), complete('SELECT 1')),
       'a row has a cell of -2 bytes',
     ],
@@ -227,12 +227,12 @@ describe('what is wrong inside of a message is the outcome of its statement, and
       "a message of type 'C' counts 2 rows where 1 have come",
     ],
     [
-      'a name that is no UTF-8',
+      'a column name with invalid UTF-8',
       all(message('T', int16(1), BAD_UTF8, T.subarray(8)), ROW, complete('SELECT 1')),
       "a message of type 'T' has text that is not UTF-8",
     ],
     [
-      'an error that is no UTF-8',
+      'an error with invalid UTF-8',
       message('E', 'SERROR\0C22000\0M', BAD_UTF8, '\0\0'),
       "a message of type 'E' has text that is not UTF-8",
     ],
@@ -244,7 +244,7 @@ describe('what is wrong inside of a message is the outcome of its statement, and
     expect(linesOf(await run(link))).toEqual(['SELECT [["1"]]'])
   })
 
-  test('and the other statements of its text have their own outcomes', async () => {
+  test('other statements in the same query keep their own outcomes', async () => {
     const good = all(T, ROW, complete('SELECT 1'))
     const bad = all(T, dataRow('1', '2'), dataRow('3'), complete('SELECT 2'))
     const link = await answeredBy(all(good, bad, good, ready('T')))
@@ -264,7 +264,7 @@ describe('COPY ... TO STDOUT', () => {
 
   test.each<[name: string, answer: Buffer, line: string]>([
     [
-      'in any pieces',
+      'split at arbitrary points',
       all(
         header,
         lines('1\t\\N\na\\tb\\'),
@@ -276,17 +276,17 @@ describe('COPY ... TO STDOUT', () => {
       'COPY [["1",null],["a\\tb\\\\",""]]',
     ],
     [
-      'with a column too many',
+      'with an extra column',
       all(header, lines('1\t2\t3\n'), message('c'), complete('COPY 1')),
       'violation: a row of COPY has 3 columns where 2 were announced',
     ],
     [
-      'with a row that does not end',
+      'with an unterminated row',
       all(header, lines('1\t2'), message('c'), complete('COPY 1')),
       'violation: a row of COPY has no end',
     ],
     [
-      'that is no UTF-8',
+      'with invalid UTF-8',
       all(header, lines('1\t', BAD_UTF8, '\n'), message('c'), complete('COPY 1')),
       'violation: a row of COPY is not UTF-8',
     ],
@@ -296,7 +296,7 @@ describe('COPY ... TO STDOUT', () => {
       "violation: a message of type 'C' counts 1 rows where 2 have come",
     ],
     [
-      'in binary',
+      'in binary when text was requested',
       all(message('H', '\x01', int16(1), int16(1)), message('c'), complete('COPY 0')),
       "violation: a message of type 'H' begins a COPY in binary that was asked for in text",
     ],
@@ -307,7 +307,7 @@ describe('COPY ... TO STDOUT', () => {
     expect(reply.status).toBe('I')
   })
 
-  test('of the plan’s own is not read, whatever its format', async () => {
+  test('written by the plan itself is not parsed, whatever its format', async () => {
     const link = await answeredBy(
       all(header, lines('"1",2'), message('c'), complete('COPY 1'), ready()),
     )
@@ -315,7 +315,7 @@ describe('COPY ... TO STDOUT', () => {
   })
 })
 
-describe('what is allowed is no violation', () => {
+describe('valid responses are not violations', () => {
   test.each<[name: string, answer: Buffer, lines: readonly string[]]>([
     [
       'the replacement character itself',
@@ -353,7 +353,7 @@ describe('what is allowed is no violation', () => {
     expect(linesOf(await run(link))).toEqual(['SELECT [["1"]]'])
   })
 
-  test('however the bytes are cut into packets', async () => {
+  test('a response split into arbitrary packets', async () => {
     const bytes = all(T, dataRow('é'.repeat(300)), complete('SELECT 1'), ready())
     const backend = await startBackend((type, _, socket) => {
       if (type !== 'Q') return undefined
@@ -377,18 +377,18 @@ describe('what is allowed is no violation', () => {
   })
 })
 
-describe('pages of a portal', () => {
+describe('portal pages', () => {
   const opening = all(message('1'), message('2'), T)
   const paged = { delivery: 'extended', wire: { fetchRows: 2 } } as const
 
   test.each<[name: string, page: Buffer, line: string]>([
     [
-      'with a row too many',
+      'a page with an extra row',
       all(ROW, ROW, ROW, message('s')),
       "violation: a message of type 'D' has a row more than the 2 that were asked for",
     ],
     [
-      'suspended too early',
+      'a page suspended too early',
       all(ROW, message('s')),
       "violation: a message of type 's' suspends a page of 1 rows of 2",
     ],
@@ -407,7 +407,7 @@ describe('pages of a portal', () => {
   })
 
   test.each([1, 2])(
-    'that are too long are one violation, with an error and %i ReadyForQuery after it',
+    'an oversized page followed by an error and %i ReadyForQuery is a single violation',
     async (count) => {
       const rest = [failure('unknown message'), ...Array.from({ length: count }, () => ready())]
       const page = all(opening, ROW, ROW, ROW, complete('SELECT 3'), ...rest)
@@ -418,7 +418,7 @@ describe('pages of a portal', () => {
     },
   )
 
-  test('without a description name the request that was not answered', async () => {
+  test('a missing description is reported as an unanswered Describe', async () => {
     const page = all(message('1'), message('2'), complete('SELECT 0'))
     const backend = await startBackend((type) => (type === 'H' ? page : undefined))
     expect((await run(await linkTo(backend), paged)).outcomes).toMatchObject([
@@ -426,7 +426,7 @@ describe('pages of a portal', () => {
     ])
   })
 
-  test('without an end are given up', async () => {
+  test('endless pages time out', async () => {
     let executes = 0
     const backend = await startBackend((type) => {
       if (type !== 'H') return type === 'S' ? ready() : undefined
@@ -437,7 +437,7 @@ describe('pages of a portal', () => {
     expect(linesOf(reply)).toEqual(['unknown timeout'])
   })
 
-  test('are no answer where none were asked for', async () => {
+  test('PortalSuspended is a violation if no paging was requested', async () => {
     const backend = await startBackend((type) =>
       type === 'S' ? all(opening, ROW, message('s'), ready()) : undefined,
     )
@@ -446,13 +446,13 @@ describe('pages of a portal', () => {
   })
 })
 
-test('a message that says to be larger than what can be held ends the connection too', async () => {
+test('a message that declares an excessive size closes the connection', async () => {
   const link = await answeredBy(all(T, Buffer.from('D'), int32(300 << 20)))
   const { outcomes } = await run(link)
   expect(outcomes).toMatchObject([{ kind: 'unknown', reason: 'connection-lost' }])
 })
 
-test('a server that never answers is left, and is asked to stop before', async () => {
+test('cancels and then disconnects if the server never responds', async () => {
   const backend = await startBackend(() => undefined)
   const link = await linkTo(backend)
   const reply = await run(link, {}, { timeoutMs: 20, cancelGraceMs: 20 })
@@ -460,7 +460,7 @@ test('a server that never answers is left, and is asked to stop before', async (
   expect(backend.cancels).toBe(1)
 })
 
-test('the bytes of a violation hold no secret, and no part of one where they are cut', () => {
+test("redacts secrets in a violation's bytes, even truncated ones", () => {
   const files = { kind: 'endpoint', directory: '.' } as const
   const binder = new Binder('goldeneye_1', { files, secrets: () => 'hunter2' })
   binder.bind("SELECT '${secret:key}'")

@@ -16,7 +16,10 @@ import {
 const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
 const NOTHING = Buffer.alloc(0)
 
-/** Sends a text, and lets a share of the time limit pass after each piece of the answer. Gives what the client makes of it. */
+/**
+ * Sends SQL and advances the clock by `share` of the timeout after each response chunk. Returns the
+ * outcomes and the cancel count.
+ */
 async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buffer, share = 1) {
   let server: Socket | undefined
   const backend = await startBackend((_type, _body, socket) => {
@@ -29,7 +32,7 @@ async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buff
   const reply = run(link, { text }, LIMITS)
   while (!server) await turn()
   for (const [at, piece] of pieces.entries()) {
-    // The notice tells when the client has read the piece.
+    // The notice shows when the client has read the chunk.
     server.write(Buffer.concat([piece, message('N', `SNOTICE\0Mpiece ${at}\0\0`)]))
     while (!link.notices.some((one) => one.includes(`piece ${at}`))) await turn()
     vi.advanceTimersByTime(LIMITS.timeoutMs * share)
@@ -38,25 +41,25 @@ async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buff
   return { lines: linesOf(await reply), cancels: backend.cancels }
 }
 
-test('rows that keep coming are no hang, however long they take together', async () => {
+test('does not time out while rows keep arriving', async () => {
   const pieces = [Buffer.concat([rowDescription(['v']), dataRow('a')]), dataRow('b'), dataRow('c')]
   const said = await answeredSlowly('SELECT v FROM t', pieces, complete('SELECT 3'))
   expect(said).toEqual({ lines: ['SELECT [["a"],["b"],["c"]]'], cancels: 0 })
 })
 
-test('notices alone are no answer', async () => {
+test('notices do not count as progress', async () => {
   const { cancels } = await answeredSlowly('CHECKPOINT', [NOTHING], complete('CHECKPOINT'))
   expect(cancels).toBe(1)
 })
 
-test('a thousand statements in one text may take longer than one', async () => {
+test('allows more time for a thousand statements in one query', async () => {
   const tags = Buffer.concat(Array.from({ length: 1000 }, () => complete('UPDATE 1')))
   const text = 'UPDATE t SET v = 1;'.repeat(1000)
   const { lines, cancels } = await answeredSlowly(text, [NOTHING, NOTHING, NOTHING], tags)
   expect([lines.length, cancels]).toEqual([1000, 0])
 })
 
-test('an answer that stops is given up after one time limit, and not after two', async () => {
+test('gives up on a stalled response after one timeout, not two', async () => {
   const pieces = [Buffer.concat([rowDescription(['v']), dataRow('a')]), NOTHING]
   const { cancels } = await answeredSlowly('SELECT v FROM t', pieces, complete('SELECT 1'), 0.56)
   expect(cancels).toBe(1)

@@ -39,12 +39,12 @@ describe('split', () => {
     )
   })
 
-  test('a syntax error anywhere is an error of the whole text', async () => {
+  test('a syntax error in any statement fails the whole text', async () => {
     expect((await failure(session.split('select 1; selec 2'))).errorClass).toBe('parser')
   })
 })
 
-describe('verbs and counts', () => {
+describe('command tags and row counts', () => {
   test.each<readonly [string, string, number | undefined]>([
     ['create table u (a int)', 'CREATE TABLE', undefined],
     ['create or replace temp table u as select 1 a from range(3)', 'SELECT', 3],
@@ -85,7 +85,7 @@ describe('transaction status', () => {
     ['insert into t values (1)', 'E'],
     ['begin', 'E'],
     ["select error('x')", 'E'],
-  ])('after the error of %s it is %s', async (sql, status) => {
+  ])('after %s fails, the status is %s', async (sql, status) => {
     await run('create table t (a int primary key)')
     await run('insert into t values (1)')
     await run('begin')
@@ -96,7 +96,7 @@ describe('transaction status', () => {
     expect(session.status()).toBe('I')
   })
 
-  test('a COMMIT that fails has ended the transaction', async () => {
+  test('a failed COMMIT ends the transaction', async () => {
     await run('create table t (a int primary key)')
     const other = await engine.open()
     for (const one of [session, other]) {
@@ -109,12 +109,12 @@ describe('transaction status', () => {
     expect((await run('begin')).verb).toBe('BEGIN')
   })
 
-  test('outside a transaction an error leaves it idle', async () => {
+  test('an error outside a transaction leaves the session idle', async () => {
     await failure(run("select 'x'::int"))
     expect(session.status()).toBe('I')
   })
 
-  test('an error of describe counts, too', async () => {
+  test('a binder error in describe leaves the transaction open', async () => {
     await run('begin')
     await failure(session.describe('select nope', []))
     expect(session.status()).toBe('T')
@@ -177,13 +177,13 @@ test.each([
   ['UHUGEINT', '340282366920938463463374607431768211455', (1n << 128n) - 1n],
   ['BIGNUM', '5', 5n],
   ['INTEGER', null, null],
-])('a parameter of type %s, %s', async (type, text, value) => {
+])('binds a parameter of type %s with value %s', async (type, text, value) => {
   const { rows, columns } = await session.execute('select $1 p', [{ type, text }])
   expect(columns?.[0]?.type.replaceAll('"', '')).toBe(type)
   expect(JSON.stringify(rows[0]?.[0], bigints)).toBe(JSON.stringify(value, bigints))
 })
 
-test('a parameter without a type takes the one that DuckDB finds', async () => {
+test('an untyped parameter gets the type that DuckDB infers', async () => {
   await run('create table t (a decimal(5,2))')
   await session.execute('insert into t values ($1)', [{ type: undefined, text: '1.25' }])
   expect((await run('select a::varchar from t')).rows).toEqual([['1.25']])
@@ -193,10 +193,13 @@ test.each([
   ['select $1 + 1', '41', 42],
   ['select a + $1 from (select 1::bigint a)', '1', 2n],
   ['select $1', '41', '41'],
-])('a number where a text does not fit: %s', async (sql, text, value) => {
-  expect((await session.describe(sql, [])).parameters).toEqual(['UNKNOWN'])
-  expect((await session.execute(sql, [{ type: undefined, text }])).rows).toEqual([[value]])
-})
+])(
+  'binds an untyped parameter as a number only if a string does not work: %s',
+  async (sql, text, value) => {
+    expect((await session.describe(sql, [])).parameters).toEqual(['UNKNOWN'])
+    expect((await session.execute(sql, [{ type: undefined, text }])).rows).toEqual([[value]])
+  },
+)
 
 test.each([
   ["row(1, 'x')", { fields: [1, 'x'] }],
@@ -206,19 +209,19 @@ test.each([
   ["union_value(m := row(1, 'x'))", { tag: 'm', value: { fields: [1, 'x'] } }],
   ["{'__proto__': 1, 'b': [2]}", { fields: [1, { items: [2] }] }],
   ["{'k': row(row(1, 2), 3)}", { fields: [{ fields: [{ fields: [1, 2] }, 3] }] }],
-])('no field of %s is lost', async (sql, value) => {
+])('keeps every field of %s', async (sql, value) => {
   const { rows } = await run(`select * from (values (${sql}), (NULL), (${sql})) t(x)`)
   expect(rows).toEqual([[value], [null], [value]])
 })
 
-test('cancel interrupts what is running and leaves the session usable', async () => {
+test('cancel interrupts the running statement and leaves the session usable', async () => {
   const running = failure(run('select count(*) from range(10000000) a, range(10000000) b'))
   setTimeout(() => session.cancel(), 20)
   expect((await running).errorClass).toBe('interrupt')
   expect((await run('select 1')).rows).toEqual([[1]])
 })
 
-test('close interrupts what is running', async () => {
+test('close interrupts the running statement', async () => {
   const running = failure(run('select count(*) from range(10000000) a, range(10000000) b'))
   await session.close()
   expect((await running).errorClass).toBe('interrupt')
@@ -228,7 +231,7 @@ function bigints(_: string, value: unknown): unknown {
   return typeof value === 'bigint' ? `${value}n` : value
 }
 
-test('a text keeps the U+FEFF that it begins with', async () => {
+test('a string keeps its leading U+FEFF', async () => {
   const { rows } = await run("SELECT chr(65279) || 'x', length(chr(65279) || 'x')")
   expect(rows).toEqual([['\ufeffx', 2n]])
 })

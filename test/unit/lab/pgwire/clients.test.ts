@@ -49,7 +49,7 @@ test('pg: named statements, parameters and errors', async () => {
   })
 })
 
-test('pg: SCRAM-SHA-256 lets the right password in and no other', async () => {
+test('pg: SCRAM-SHA-256 accepts only the correct password', async () => {
   const port = secured?.port ?? 0
   const one = await connected({ port, password: 'pässwörd' }, (client) =>
     client.query('select 1 a'),
@@ -62,7 +62,7 @@ test('pg: SCRAM-SHA-256 lets the right password in and no other', async () => {
   await expect(connected(nobody, async () => 0)).rejects.toMatchObject({ code: '28P01' })
 })
 
-test('pg: a client that wants TLS is told that there is none', async () => {
+test('pg: a client that requires TLS gets an error', async () => {
   const config = { port: server.port, ssl: { rejectUnauthorized: false } }
   await expect(connected(config, async () => 0)).rejects.toThrow(/SSL/)
 })
@@ -90,7 +90,7 @@ test.skipIf(!has('pgbench')).each(['simple', 'extended', 'prepared'])(
   },
 )
 
-/** The server lives in this process, so nothing may wait for the program without letting it work. */
+/** Runs a program asynchronously. The server is in this process, so a blocking call would deadlock. */
 function run(program: string, parameters: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     execFile(program, [...parameters], (error, stdout) => (error ? reject(error) : resolve(stdout)))

@@ -12,7 +12,7 @@ import {
   type TestServer,
 } from './harness.js'
 
-/** Types with values in DuckDB's own text; what is special about a type is among them. */
+/** Types with sample values in DuckDB's text format, including each type's edge cases. */
 const TYPES: readonly (readonly [type: string, ...values: string[]])[] = [
   ['BOOLEAN', 'true', 'false'],
   ['TINYINT', '-128', '127'],
@@ -75,7 +75,7 @@ interface Told {
   readonly oid: number
 }
 
-/** The one value of a query; its error is an error here. */
+/** Returns a query's single value. Throws if the query fails. */
 async function ask(...messages: readonly Uint8Array[]): Promise<Told> {
   client.send(...messages, describeMessage('P'), execute(), sync)
   const frames = await client.until('Z')
@@ -91,7 +91,10 @@ async function ask(...messages: readonly Uint8Array[]): Promise<Told> {
 const TEXT = 0
 const BINARY = 1
 
-/** Each form of a value is sent as a parameter, with its type declared and without; it must come back as both. */
+/**
+ * Sends a value as a parameter in both formats, with and without a declared type, and checks that
+ * it round-trips in both.
+ */
 async function survives(type: string, expression: string): Promise<void> {
   const value = (format: number) =>
     ask(parse(`SELECT (${expression})::${type}`), bind({ resultFormats: [format] }))

@@ -10,7 +10,7 @@ import { FrameReader, type WireMessage } from '../../../../src/wire/server/frame
 import type { MessageWriter } from '../../../../src/wire/server/message-writer.js'
 import { bytesOf, frame } from '../../../../src/wire/server/messages.js'
 
-/** A server over its own DuckDB in memory. */
+/** A server with its own in-memory DuckDB. */
 export interface TestServer extends PgServer {
   readonly engine: LocalEngine
   readonly url: string
@@ -39,7 +39,7 @@ export async function startTestServer(
   }
 }
 
-/** A client that sends bytes as it likes and keeps what comes back, message by message. */
+/** A client that sends arbitrary bytes and reads the responses message by message. */
 export class RawClient {
   private readonly frames = new FrameReader()
   private readonly waiting: (() => void)[] = []
@@ -66,7 +66,7 @@ export class RawClient {
     return new RawClient(socket)
   }
 
-  /** Opened and let in: everything up to the first ReadyForQuery is read. */
+  /** Connects, logs in, and reads up to the first ReadyForQuery. */
   static async ready(port: number): Promise<RawClient> {
     const client = await RawClient.open(port)
     client.send(startupPacket(3 << 16))
@@ -74,7 +74,7 @@ export class RawClient {
     return client
   }
 
-  /** As `ready`, with a function that asks the server to cancel and resolves when it has. */
+  /** Like `ready`, but also returns a function that sends a cancel request and waits for it. */
   static async cancellable(port: number) {
     const client = await RawClient.open(port)
     client.send(startupPacket(3 << 16))
@@ -123,7 +123,7 @@ export function summarised({ type, body }: WireMessage): string {
   return type
 }
 
-/** A cancel request; resolves when the server has closed its connection. */
+/** Sends a cancel request, and resolves when the server closes that connection. */
 export async function cancelWith(port: number, key: Uint8Array): Promise<void> {
   const raw = await RawClient.open(port)
   const head = Buffer.alloc(8)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { MessageWriter } from '../../../../src/wire/server/message-writer.js'
 
 test.each([230, 240, 241, 242, 243, 244, 245, 256, 5_000])(
-  'nothing is lost where the buffer grows: a cell of %i bytes between two others',
+  'keeps all bytes when the buffer grows: a cell of %i bytes between two others',
   (length) => {
     const writer = new MessageWriter()
     writer.int16(3).cell('é').cell('x'.repeat(length)).cell(Buffer.alloc(length, 7))

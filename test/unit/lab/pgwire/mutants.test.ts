@@ -17,7 +17,7 @@ import {
   type TestServer,
 } from './harness.js'
 
-/** Which mutants a new connection has: tests change it, as the lab does. */
+/** The mutants for new connections. Tests change this set, as the lab does. */
 const mutations = new Set<MutantName>()
 let server: TestServer
 
@@ -26,7 +26,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
-/** What comes back up to the next ReadyForQuery, cells and all. */
+/** Summarizes the responses up to the next ReadyForQuery, including cell values. */
 async function answer(client: RawClient): Promise<string> {
   const frames = await client.until('Z')
   return frames
@@ -63,7 +63,10 @@ const ONE_ROW = 'C:SELECT 1 Z:I'
 
 interface Shown {
   readonly mutant: MutantName
-  /** Sent one after the other; the answer to the last one counts. Each ends with a Sync or is a simple query. */
+  /**
+   * Requests to send in order, each a simple query or ending with a Sync. Only the last response is
+   * checked.
+   */
   readonly sent: readonly (readonly Uint8Array[])[]
   readonly right: string
   readonly wrong: string
@@ -426,7 +429,7 @@ const SHOWN: readonly Shown[] = [
   },
 ]
 
-/** The last answer of a new connection with or without a mutant. */
+/** Sends the requests on a new connection, with or without a mutant, and returns the last response. */
 async function lastAnswer(mutant: MutantName | undefined, sent: Shown['sent']): Promise<string> {
   const client = await connectWith(mutant)
   client.send(query('create or replace table t (a int)'))
@@ -451,34 +454,43 @@ test.each(SHOWN)('$mutant', async ({ mutant, sent, right, wrong }) => {
   expect(await lastAnswer(mutant, sent)).toBe(wrong)
 })
 
-test.each([undefined, 'date-told-as-timestamp'] as const)('Describe with %s', async (mutant) => {
-  const client = await connectWith(mutant)
-  client.send(parse("select date '2000-01-01' d"), bind(), describeMessage('P'), execute(), sync)
-  const frames = await client.until('Z')
-  const told = frames.find(({ type }) => type === 'T')?.body
-  expect(told?.readUInt32BE('d\0'.length + 2 + 6)).toBe(mutant ? 1114 : 1082)
-  expect(frames.filter(({ type }) => type === 'D').map((row) => String(cellsOf(row)))).toEqual([
-    '2000-01-01',
-  ])
-  client.close()
-})
+test.each([undefined, 'date-told-as-timestamp'] as const)(
+  'the type of a described DATE column with %s',
+  async (mutant) => {
+    const client = await connectWith(mutant)
+    client.send(parse("select date '2000-01-01' d"), bind(), describeMessage('P'), execute(), sync)
+    const frames = await client.until('Z')
+    const told = frames.find(({ type }) => type === 'T')?.body
+    expect(told?.readUInt32BE('d\0'.length + 2 + 6)).toBe(mutant ? 1114 : 1082)
+    expect(frames.filter(({ type }) => type === 'D').map((row) => String(cellsOf(row)))).toEqual([
+      '2000-01-01',
+    ])
+    client.close()
+  },
+)
 
-test.each([undefined, 'precision-not-described'] as const)('DECIMAL with %s', async (mutant) => {
-  const client = await connectWith(mutant)
-  client.send(parse('select 1.5::decimal(4,1) d'), describeMessage('S'), sync)
-  const told = (await client.until('Z')).find(({ type }) => type === 'T')?.body
-  const modifierAt = 2 + 'd\0'.length + 4 + 2 + 4 + 2
-  expect(told?.readInt32BE(modifierAt)).toBe(mutant ? -1 : ((4 << 16) | 1) + 4)
-  client.close()
-})
+test.each([undefined, 'precision-not-described'] as const)(
+  'the precision of a described DECIMAL with %s',
+  async (mutant) => {
+    const client = await connectWith(mutant)
+    client.send(parse('select 1.5::decimal(4,1) d'), describeMessage('S'), sync)
+    const told = (await client.until('Z')).find(({ type }) => type === 'T')?.body
+    const modifierAt = 2 + 'd\0'.length + 4 + 2 + 4 + 2
+    expect(told?.readInt32BE(modifierAt)).toBe(mutant ? -1 : ((4 << 16) | 1) + 4)
+    client.close()
+  },
+)
 
-test.each([undefined, 'modifier-zero'] as const)('no type modifier with %s', async (mutant) => {
-  const client = await connectWith(mutant)
-  client.send(query('select 1 d'))
-  const told = (await client.until('Z')).find(({ type }) => type === 'T')?.body
-  expect(told?.readInt32BE(2 + 'd\0'.length + 4 + 2 + 4 + 2)).toBe(mutant ? 0 : -1)
-  client.close()
-})
+test.each([undefined, 'modifier-zero'] as const)(
+  'the modifier of a type that has none, with %s',
+  async (mutant) => {
+    const client = await connectWith(mutant)
+    client.send(query('select 1 d'))
+    const told = (await client.until('Z')).find(({ type }) => type === 'T')?.body
+    expect(told?.readInt32BE(2 + 'd\0'.length + 4 + 2 + 4 + 2)).toBe(mutant ? 0 : -1)
+    client.close()
+  },
+)
 
 test.each([undefined, 'names-cut'] as const)('a name of 70 bytes with %s', async (mutant) => {
   const client = await connectWith(mutant)
@@ -488,24 +500,30 @@ test.each([undefined, 'names-cut'] as const)('a name of 70 bytes with %s', async
   client.close()
 })
 
-test.each([undefined, 'names-in-small-letters'] as const)('a name with %s', async (mutant) => {
-  const client = await connectWith(mutant)
-  client.send(query('select 1 as "Two"'))
-  const told = (await client.until('Z')).find(({ type }) => type === 'T')?.body
-  expect(told?.toString('latin1', 2, 5)).toBe(mutant ? 'two' : 'Two')
-  client.close()
-})
+test.each([undefined, 'names-in-small-letters'] as const)(
+  'a mixed-case column name with %s',
+  async (mutant) => {
+    const client = await connectWith(mutant)
+    client.send(query('select 1 as "Two"'))
+    const told = (await client.until('Z')).find(({ type }) => type === 'T')?.body
+    expect(told?.toString('latin1', 2, 5)).toBe(mutant ? 'two' : 'Two')
+    client.close()
+  },
+)
 
-test.each([undefined, 'cancelled-as-complete'] as const)('cancelled with %s', async (mutant) => {
-  mutations.clear()
-  if (mutant) mutations.add(mutant)
-  const { client, cancel } = await RawClient.cancellable(server.port)
-  client.send(query('select count(*) from range(10000000) a, range(10000000) b'))
-  await new Promise((resolve) => setTimeout(resolve, 100))
-  await cancel()
-  expect(await answer(client)).toBe(mutant ? 'T:1 C:SELECT 0 Z:I' : 'E:57014 Z:I')
-  client.close()
-})
+test.each([undefined, 'cancelled-as-complete'] as const)(
+  'a canceled query with %s',
+  async (mutant) => {
+    mutations.clear()
+    if (mutant) mutations.add(mutant)
+    const { client, cancel } = await RawClient.cancellable(server.port)
+    client.send(query('select count(*) from range(10000000) a, range(10000000) b'))
+    await new Promise((resolve) => setTimeout(resolve, 100))
+    await cancel()
+    expect(await answer(client)).toBe(mutant ? 'T:1 C:SELECT 0 Z:I' : 'E:57014 Z:I')
+    client.close()
+  },
+)
 
 test.each([undefined, 'utf16-length'] as const)('the length of é with %s', async (mutant) => {
   const client = await connectWith(mutant)
@@ -516,30 +534,36 @@ test.each([undefined, 'utf16-length'] as const)('the length of é with %s', asyn
   client.close()
 })
 
-test.each([undefined, 'prepared-names-leak'] as const)('names with %s', async (mutant) => {
-  const [a, b] = [await connectWith(mutant), await connectWith(mutant)]
-  a.send(parse("select 'a'", 's'), parse("select 'own'"), sync)
-  await a.until('Z')
-  b.send(parse("select 'b'", 's'), parse("select 'other'"), sync)
-  await b.until('Z')
-  a.send(bind({ statement: 's' }), execute(), bind(), execute(), sync)
-  expect(await answer(a)).toBe(`2 D:${mutant ? 'b' : 'a'} C:SELECT 1 2 D:own C:SELECT 1 Z:I`)
-  a.close()
-  b.close()
-})
+test.each([undefined, 'prepared-names-leak'] as const)(
+  'named statements of two sessions with %s',
+  async (mutant) => {
+    const [a, b] = [await connectWith(mutant), await connectWith(mutant)]
+    a.send(parse("select 'a'", 's'), parse("select 'own'"), sync)
+    await a.until('Z')
+    b.send(parse("select 'b'", 's'), parse("select 'other'"), sync)
+    await b.until('Z')
+    a.send(bind({ statement: 's' }), execute(), bind(), execute(), sync)
+    expect(await answer(a)).toBe(`2 D:${mutant ? 'b' : 'a'} C:SELECT 1 2 D:own C:SELECT 1 Z:I`)
+    a.close()
+    b.close()
+  },
+)
 
-test.each([undefined, 'cancel-hits-next-statement'] as const)('idle cancel, %s', async (mutant) => {
-  mutations.clear()
-  if (mutant) mutations.add(mutant)
-  const { client, cancel } = await RawClient.cancellable(server.port)
-  await cancel()
-  client.send(query('select 1'), query('select 2'))
-  expect(await answer(client)).toBe(mutant ? 'E:57014 Z:I' : 'T:1 D:1 C:SELECT 1 Z:I')
-  expect(await answer(client)).toBe('T:1 D:2 C:SELECT 1 Z:I')
-  client.close()
-})
+test.each([undefined, 'cancel-hits-next-statement'] as const)(
+  'a cancel request for an idle session with %s',
+  async (mutant) => {
+    mutations.clear()
+    if (mutant) mutations.add(mutant)
+    const { client, cancel } = await RawClient.cancellable(server.port)
+    await cancel()
+    client.send(query('select 1'), query('select 2'))
+    expect(await answer(client)).toBe(mutant ? 'E:57014 Z:I' : 'T:1 D:1 C:SELECT 1 Z:I')
+    expect(await answer(client)).toBe('T:1 D:2 C:SELECT 1 Z:I')
+    client.close()
+  },
+)
 
-test('every mutant of the wire and of SQL is shown here', () => {
+test('every wire and SQL mutant has a test here', () => {
   const alone = [
     'date-told-as-timestamp',
     'precision-not-described',
@@ -555,7 +579,7 @@ test('every mutant of the wire and of SQL is shown here', () => {
     ...alone,
     'cancel-hits-next-statement',
   ])
-  // Rewritten statements have a test of their texts, and the sizes of answers one of campaigns.
+  // rewrites.test.ts covers rewritten statements, and the campaign tests cover truncated results.
   const isElsewhere = (name: string) =>
     name in QUERIES ||
     'rewrite' in (WRITES[name as keyof typeof WRITES] ?? {}) ||

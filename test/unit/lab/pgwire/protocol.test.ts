@@ -34,8 +34,8 @@ beforeEach(async () => {
   await client.until('Z')
 })
 
-describe('start-up', () => {
-  test.each([80877103, 80877104])('the request %i is answered with N', async (code) => {
+describe('startup', () => {
+  test.each([80877103, 80877104])('declines encryption request %i with N', async (code) => {
     const raw = await RawClient.open(server.port)
     const packet = Buffer.alloc(8)
     packet.writeInt32BE(8)
@@ -63,7 +63,7 @@ describe('start-up', () => {
     ['a length that is too large', Buffer.from([0x7f, 0, 0, 0, 0, 3, 0, 0]), '08P01'],
     ['a length that is too small', Buffer.from([0, 0, 0, 1, 0, 3, 0, 0]), '08P01'],
     ['no end of the parameters', Buffer.from([0, 0, 0, 9, 0, 3, 0, 0, 65]), '08P01'],
-  ])('%s ends the connection with an error', async (_name, packet, sqlstate) => {
+  ])('%s closes the connection with an error', async (_name, packet, sqlstate) => {
     const raw = await RawClient.open(server.port)
     raw.send(packet)
     const error = await raw.next()
@@ -72,7 +72,7 @@ describe('start-up', () => {
     expect(await raw.next()).toBeUndefined()
   })
 
-  test('what a client is told', async () => {
+  test("reports the server's parameters", async () => {
     const raw = await RawClient.open(server.port)
     raw.send(startupPacket(3 << 16))
     const told = (await raw.until('Z')).filter(({ type }) => type === 'S')
@@ -119,7 +119,7 @@ describe('simple query', () => {
     expect(await client.summary()).toBe(expected)
   })
 
-  test('COMMIT of an aborted transaction says ROLLBACK', async () => {
+  test('COMMIT of an aborted transaction has the tag ROLLBACK', async () => {
     client.send(query("begin; insert into t values (1, 'x')"), query("select 'x'::int"))
     await client.until('Z')
     expect(await client.summary()).toBe('E:22P02 Z:E')
@@ -148,7 +148,7 @@ describe('simple query', () => {
     expect(await client.summary()).toMatch(new RegExp(`E:${sqlstate} Z:I$`))
   })
 
-  test('two writers in conflict: 40001', async () => {
+  test('a write conflict has SQLSTATE 40001', async () => {
     const other = await RawClient.ready(server.port)
     client.send(query("insert into t values (1, 'x')"), query("begin; update t set b = 'y'"))
     await client.until('Z')
@@ -160,7 +160,7 @@ describe('simple query', () => {
 })
 
 describe('extended query', () => {
-  test('all messages in one packet', async () => {
+  test('handles all messages in one packet', async () => {
     client.send(
       parse('select $1::int + 1', 's'),
       bind({ statement: 's', portal: 'p', parameters: ['41'] }),
@@ -176,21 +176,21 @@ describe('extended query', () => {
     expect(cellsOf(frames[5] as never).map(String)).toEqual(['42'])
   })
 
-  test('one byte at a time', async () => {
+  test('handles messages that arrive one byte at a time', async () => {
     for (const byte of Buffer.concat([parse('select 1'), bind(), execute(), sync])) {
       client.send(Buffer.of(byte))
     }
     expect(await client.summary()).toBe('1 2 D C:SELECT 1 Z:I')
   })
 
-  test('after an error everything is skipped until Sync', async () => {
+  test('skips everything after an error until Sync', async () => {
     client.send(parse('select nope'), bind(), execute(), query('select 1'), sync)
     client.send(parse('select 1'), bind(), execute(), sync)
     expect(await client.summary()).toBe('E:42703 Z:I')
     expect(await client.summary()).toBe('1 2 D C:SELECT 1 Z:I')
   })
 
-  test('row limits', async () => {
+  test('honors the row limit of Execute', async () => {
     client.send(query('begin'), parse('select * from range(5)'), bind({ portal: 'p' }))
     client.send(execute('p', 2), execute('p', 2), execute('p', 2), execute('p', 2), sync)
     await client.until('Z')
@@ -209,7 +209,7 @@ describe('extended query', () => {
     ['two statements', [parse('select 1; select 2')], '42601'],
     ['a name that is taken', [parse('select 1', 'x'), parse('select 1', 'x')], '42P05'],
     [
-      'a portal that is taken',
+      'a duplicate portal name',
       [parse('select 1'), bind({ portal: 'x' }), bind({ portal: 'x' })],
       '42P03',
     ],
@@ -221,23 +221,23 @@ describe('extended query', () => {
       [parse('select $1::int'), bind({ parameters: [Buffer.alloc(5)], parameterFormats: [1] })],
       '22P03',
     ],
-  ])('%s', async (_name, messages, sqlstate) => {
+  ])('rejects %s', async (_name, messages, sqlstate) => {
     client.send(...messages, sync, query('select 1'))
     expect(await client.summary()).toMatch(new RegExp(`E:${sqlstate} Z:I$`))
     expect(await client.summary()).toBe('T D C:SELECT 1 Z:I')
   })
 
-  test('an empty statement', async () => {
+  test('handles an empty statement', async () => {
     client.send(parse(''), bind(), describeMessage('P'), execute(), sync)
     expect(await client.summary()).toBe('1 2 n I Z:I')
   })
 
-  test('Flush answers without a Sync', async () => {
+  test('Flush sends responses without a Sync', async () => {
     client.send(parse('select 1'), flush)
     expect((await client.next())?.type).toBe('1')
   })
 
-  test('a statement whose table has changed describes itself anew', async () => {
+  test('describes a statement again after its table changes', async () => {
     client.send(parse('select * from t', 's'), bind({ statement: 's' }), execute(), sync)
     expect(await client.summary()).toBe('1 2 C:SELECT 0 Z:I')
     client.send(query('alter table t add column c int'))
@@ -247,7 +247,7 @@ describe('extended query', () => {
     expect(row?.body.readUInt16BE(0)).toBe(3)
   })
 
-  test('a type that the client was not told of is an error', async () => {
+  test('fails if a result type has changed since Describe', async () => {
     client.send(parse('select b from t', 's'), describeMessage('S', 's'), sync)
     await client.until('Z')
     client.send(query('alter table t alter b type int'))
@@ -269,7 +269,7 @@ describe('extended query', () => {
     expect(await client.summary()).toBe('T D D D D D C:SELECT 5 Z:I')
   })
 
-  test('an abandoned portal of RETURNING has done its work', async () => {
+  test('an abandoned RETURNING portal still applies its write', async () => {
     const sql = 'insert into t (a) values (1), (2), (3) returning a'
     client.send(parse(sql), bind(), execute('', 1), closeMessage('P'), sync)
     expect(await client.summary()).toBe('1 2 D s 3 Z:I')
@@ -277,7 +277,7 @@ describe('extended query', () => {
     expect(await client.summary()).toBe('T D D D C:SELECT 3 Z:I')
   })
 
-  test('a portal shows what was there when it was opened', async () => {
+  test('a portal returns the rows as of when it was opened', async () => {
     client.send(query('insert into t (a) values (1), (2), (3); begin'))
     await client.until('Z')
     client.send(parse('select a from t order by a'), bind({ portal: 'p' }), execute('p', 1), sync)
@@ -333,14 +333,14 @@ describe('extended query', () => {
     ['alter table t add column c int default (1 + 1)', 'n', 'C:ALTER TABLE'],
     ['insert into t (a) select 7 from (pivot t on a using count(*))', 'n', 'C:INSERT 0 0'],
     ['pivot t on a using count(*)', 'T', 'D C:SELECT 1'],
-  ])('%s, which is several statements for DuckDB', async (sql, described, done) => {
+  ])('runs %s, which DuckDB expands to several statements', async (sql, described, done) => {
     client.send(query('insert into t (a) values (1)'))
     await client.until('Z')
     client.send(parse(sql), bind(), describeMessage('P'), execute(), sync)
     expect(await client.summary()).toBe(`1 2 ${described} ${done} Z:I`)
   })
 
-  test('an error in the midst of a pipeline: one Sync, or one for each statement', async () => {
+  test('an error mid-pipeline skips the rest up to the next Sync', async () => {
     const each = (sql: string) => [parse(sql), bind(), execute()]
     const good = each('insert into t (a) select count(*) from t')
     client.send(...good, ...each("select 'x'::int"), ...good, sync)
@@ -350,13 +350,13 @@ describe('extended query', () => {
     expect(said).toEqual(['1 2 C:INSERT 0 1 Z:I', '1 2 E:22P02 Z:I', '1 2 C:INSERT 0 1 Z:I'])
   })
 
-  test('COMMIT of an aborted transaction says ROLLBACK', async () => {
+  test('COMMIT of an aborted transaction has the tag ROLLBACK', async () => {
     client.send(query("begin; select 'x'::int"), parse('commit'), bind(), execute(), sync)
     expect(await client.summary()).toBe('C:BEGIN E:22P02 Z:E')
     expect(await client.summary()).toBe('1 2 C:ROLLBACK Z:I')
   })
 
-  test('transaction control', async () => {
+  test('runs transaction control statements', async () => {
     for (const [sql, tag] of [
       ['begin', 'BEGIN Z:T'],
       ["insert into t values (1, 'x')", 'INSERT 0 1 Z:T'],
@@ -368,7 +368,7 @@ describe('extended query', () => {
   })
 })
 
-describe('malformed messages end their connection and no other', () => {
+describe('a malformed message closes only its own connection', () => {
   test.each([
     ['an unknown type', message('z', () => undefined)],
     ['a length that is too large', Buffer.from([81, 0x7f, 0xff, 0xff, 0xff])],
@@ -390,7 +390,7 @@ describe('malformed messages end their connection and no other', () => {
 })
 
 describe('cancel', () => {
-  test('with the right key only', async () => {
+  test('requires the correct key', async () => {
     const { client: raw, key, cancel } = await RawClient.cancellable(server.port)
     raw.send(query('select count(*) from range(10000000) a, range(10000000) b'))
     const wrong = Buffer.from(key)
@@ -403,7 +403,7 @@ describe('cancel', () => {
     raw.close()
   })
 
-  test('of an idle session changes nothing, not even in a transaction', async () => {
+  test('has no effect on an idle session, even in a transaction', async () => {
     const { client: raw, cancel } = await RawClient.cancellable(server.port)
     for (const [sql, answer] of [
       ['begin', 'C:BEGIN Z:T'],
@@ -418,7 +418,7 @@ describe('cancel', () => {
     raw.close()
   })
 
-  test('a client that leaves takes its statement along', async () => {
+  test("a disconnect cancels the client's statement", async () => {
     const raw = await RawClient.ready(server.port)
     raw.send(query('select count(*) from range(10000000) a, range(10000000) b'))
     const before = server.connections()
@@ -464,14 +464,14 @@ test('COPY FROM STDIN', async () => {
   expect(await client.summary()).toBe('T C:SELECT 0 Z:I')
 })
 
-test('COPY FROM STDIN is refused in a failed transaction, before any row is asked for', async () => {
+test('rejects COPY FROM STDIN in a failed transaction before requesting rows', async () => {
   client.send(query('begin'), query("select error('no')"), query('copy t from stdin'))
   expect(await client.summary()).toBe('C:BEGIN Z:T')
   expect(await client.summary()).toMatch(/^E:\w{5} Z:E$/)
   expect(await client.summary()).toBe('E:25P02 Z:E')
 })
 
-test('COPY FROM STDIN with another text for NULL, and with options that are not there', async () => {
+test('COPY FROM STDIN accepts a custom NULL string and rejects unsupported options', async () => {
   client.send(
     query("copy t (a, b) from stdin (format text, null '')"),
     message('d', (w) => w.utf8('8001\t\n8002\t\\N\n')),
@@ -541,7 +541,7 @@ describe('COPY TO STDOUT', () => {
     expect(await bytesOf('copy (select 1 where false) to stdout binary')).toEqual([`${header}ffff`])
   })
 
-  test('by the extended protocol', async () => {
+  test('through the extended protocol', async () => {
     const copy = [parse('copy (select 1) to stdout'), describeMessage('S'), bind(), execute('', 1)]
     expect(await copied(...copy, describeMessage('P'), execute(), sync)).toBe(
       '1 t n 2 H 1 c C:COPY 1 n E:55000 Z:I',
@@ -557,14 +557,14 @@ describe('COPY TO STDOUT', () => {
   })
 })
 
-describe('what the DuckLake client asks of a catalog', () => {
+describe('catalog queries from the DuckLake client', () => {
   async function cells(sql: string): Promise<readonly string[]> {
     client.send(query(sql))
     const frames = await client.until('Z')
     return frames.filter(({ type }) => type === 'D').map((row) => cellsOf(row).map(String).join())
   }
 
-  test('the types of columns by their OIDs', async () => {
+  test('looks up column types by OID', async () => {
     await cells('create or replace table typed (a bigint, b decimal(9,2), c varchar, d blob)')
     const types = `select attname, typname, atttypmod from pg_class join pg_attribute on attrelid = pg_class.oid
       join pg_type on atttypid = pg_type.oid where relname = 'typed' order by attnum`
@@ -574,7 +574,7 @@ describe('what the DuckLake client asks of a catalog', () => {
     expect(await cells(named)).toEqual(expected)
   })
 
-  test('rows by their place, and texts as bytes', async () => {
+  test('supports ctid and bytea literals', async () => {
     const table = 'ducklake_inlined_data_1_1'
     await cells(`create or replace table ${table} (a int, b blob)`)
     await cells(`insert into ${table} values (1, '\\xc3a9'), (2, '\\x'), (3, null)`)

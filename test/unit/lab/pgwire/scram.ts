@@ -7,9 +7,9 @@ import { malformed, ProtocolError } from '../../../../src/wire/server/protocol-e
 
 /** The server's side of SCRAM-SHA-256 (RFC 5802, RFC 7677) without channel binding. */
 interface ScramExchange {
-  /** Takes the client's first message and gives the server's. */
+  /** Takes the client's first message and returns the server's. */
   first(message: string): string
-  /** Takes the client's final message and gives the server's. Throws ProtocolError for a wrong password. */
+  /** Takes the client's final message and returns the server's. Throws ProtocolError for a wrong password. */
   final(message: string): string
 }
 
@@ -93,7 +93,7 @@ const SASL_CONTINUE = 11
 const SASL_FINAL = 12
 const MECHANISM = 'SCRAM-SHA-256'
 
-/** Lets users in who know their password. */
+/** Authenticates users against these passwords. */
 export function passwordsOf(users: Readonly<Record<string, string>>): Authenticate {
   return (connection, user) => authenticate(connection, user, users[user])
 }

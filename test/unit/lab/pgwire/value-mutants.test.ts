@@ -14,7 +14,7 @@ import {
 
 const VALUE_MUTANTS = MUTANTS.filter(({ area }) => area === 'values')
 
-/** Which mutants a new connection has. */
+/** The mutants for new connections. */
 const mutations = new Set<MutantName>()
 let server: TestServer
 
@@ -23,7 +23,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
-/** One value as a client gets it; a binary one as hexadecimal digits. */
+/** Returns one value as a client receives it. Binary values are returned as hex. */
 async function cell(expression: string, format: Format, mutant?: MutantName) {
   mutations.clear()
   if (mutant !== undefined) mutations.add(mutant)
@@ -146,7 +146,7 @@ test.each(WRONG)('%s: %s in %s', async (mutant, expression, format, right, wrong
   expect(await cell(expression, format, mutant)).toBe(wrong)
 })
 
-test('every mutant of values is in the table, or changes only the description', () => {
+test('every value mutant is in the table or changes only the description', () => {
   const shown = new Set(WRONG.map(([name]) => name))
   const others = VALUE_MUTANTS.filter(({ name }) => !shown.has(name))
   expect(others.map(({ name }) => name)).toEqual([
@@ -159,7 +159,7 @@ test('every mutant of values is in the table, or changes only the description', 
 test.each([
   ["timestamp 'infinity'", 'microseconds-dropped', 'infinity'],
   ["timestamp_ns 'infinity'", 'timestamp-ns-truncated', 'infinity'],
-] as const)('%s stays as it is with %s', async (expression, mutant, right) => {
+] as const)('%s is unchanged by %s', async (expression, mutant, right) => {
   expect(await cell(expression, 'text', mutant)).toBe(right)
 })
 

@@ -11,8 +11,8 @@ import { STATEMENT_KINDS } from '../../../../src/targets/containment/statement-k
 import { duckdbGrammarText } from '../../../../src/targets/duckdb/grammar-text.js'
 
 /*
- * What a new version of DuckDB brings is in none of these lists, and fails a test until somebody has decided: either it
- * is harmless, and goes into a list of src/targets/containment/, or it is not, and goes into one here.
+ * Anything that a new DuckDB version adds fails a test here until someone classifies it. If it is harmless,
+ * add it to an allowlist in src/targets/containment/. Otherwise add it to a list below.
  */
 
 const REFUSED_SETTINGS =
@@ -39,13 +39,13 @@ const REFUSED_SETTINGS =
   variant_minimum_shredding_size wal_autocheckpoint wal_autocheckpoint_entries warnings_as_errors worker_threads
   write_buffer_row_group_memory_limit zstd_min_string_length`)
 
-/** Those that DuckDB calls volatile, and table functions, of which it says nothing. */
+/** Volatile functions, and table functions, for which DuckDB does not report side effects. */
 const REFUSED_FUNCTIONS = words(`add_parquet_key arrow_scan arrow_scan_dumb checkpoint copy_database
   disable_checkpoint_on_shutdown disable_logging disable_object_cache disable_peg_parser enable_checkpoint_on_shutdown
   enable_logging enable_object_cache enable_peg_parser force_checkpoint import_database json_execute_serialized_sql
   query seq_scan truncate_duckdb_logs write_log`)
 
-/** It leaves something on the machine for good, so it is sent to no server. */
+/** These leave permanent files on the machine, so they are never sent to any server. */
 const REFUSED_KINDS = ['InstallStatement']
 
 function words(text: string): readonly string[] {
@@ -66,7 +66,7 @@ async function column(sql: string): Promise<readonly string[]> {
   return rows.getRows().map(([value]) => String(value))
 }
 
-test('every kind of statement that the installed DuckDB has is allowed, or refused on purpose', async () => {
+test('every statement kind of the installed DuckDB is allowed or explicitly rejected', async () => {
   const grammar = usableGrammar(withPostgresStatements((await duckdbGrammarText()) ?? ''))
   const kinds = grammar ? statementKinds(grammar) : []
   expect(kinds).toEqual(
@@ -81,12 +81,12 @@ test('every kind of statement that the installed DuckDB has is allowed, or refus
   expect(kinds.filter((kind) => !(kind in STATEMENT_KINDS))).toEqual(REFUSED_KINDS)
 })
 
-test('every setting of the installed DuckDB is allowed, or refused on purpose', async () => {
+test('every setting of the installed DuckDB is allowed or explicitly rejected', async () => {
   const names = await column('SELECT name FROM duckdb_settings() ORDER BY name')
   expect(names.filter((name) => isRefused(`SET SESSION ${name} = 1`))).toEqual(REFUSED_SETTINGS)
 })
 
-test('every function of the installed DuckDB is allowed, or refused on purpose', async () => {
+test('every function of the installed DuckDB is allowed or explicitly rejected', async () => {
   const names = await column(
     'SELECT DISTINCT lower(function_name) AS f FROM duckdb_functions() ORDER BY f',
   )
@@ -100,7 +100,7 @@ const TEXTS =
   words(`1.4 dictionary_expression separate synchronous nulls_first desc nocase all Asia/Tokyo japanese 2MB
   disable_single_arrow`)
 
-/** Values to try in place of the present one. */
+/** Values to try instead of the current one. */
 function otherValues(type: string, value: string | null): readonly string[] {
   if (type === 'BOOLEAN') return [String(value !== 'true')]
   return /INT|DOUBLE/.test(type)
@@ -109,7 +109,7 @@ function otherValues(type: string, value: string | null): readonly string[] {
 }
 
 test.each(['SET', 'SET SESSION'])(
-  'no %s that other sessions notice is sent to a server that others use',
+  'never sends a %s that affects other sessions to a shared server',
   async (verb) => {
     const first = await (await DuckDBInstance.create()).connect()
     const settings = await first.runAndReadAll(
@@ -124,7 +124,7 @@ test.each(['SET', 'SET SESSION'])(
         String((await another.runAndReadAll(`SELECT current_setting('${name}')`)).getRows()[0]?.[0])
       const before = await seen()
       for (const other of otherValues(String(type), value === null ? null : String(value))) {
-        // A setting rejects most of the texts, and some can only be set when an instance is made.
+        // A setting rejects most of these values, and some settings can only be set at startup.
         await one.run(`${verb} ${name} = ${other}`).catch(() => undefined)
         if ((await seen()) !== before) missed.push(String(name))
       }

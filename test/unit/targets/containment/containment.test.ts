@@ -20,7 +20,7 @@ beforeAll(async () => {
   await functions.learnFrom(undefined, reader)
 })
 
-/** The statements of one session as they are sent, each having succeeded. */
+/** Returns one session's statements as they would be sent, assuming that each succeeds. */
 function sent(statements: readonly string[], rules = SOMEBODYS): readonly string[] {
   const containment = new Containment(reader, rules)
   let place = NEW_SESSION
@@ -152,7 +152,7 @@ test.each([
     "ATTACH ':memory:' AS ${db:crm}; ALTER DATABASE ${db:crm} SET ALIAS TO ${db:prod}; DROP TABLE ${db:prod}.t",
   ],
   ['COPY FROM DATABASE crm TO prod', 'COPY FROM DATABASE ${db:crm} TO ${db:prod}'],
-])('the second object of a statement belongs to the case, too: %s', (sql, expected) => {
+])('also maps the second object in a statement: %s', (sql, expected) => {
   expect(sent([sql])).toEqual([expected])
 })
 
@@ -173,7 +173,7 @@ test.each([
   'COMMENT ON CONSTRAINT c ON public.t IS NULL',
   'ALTER SEQUENCE s OWNED BY pg_catalog.pg_class',
   'DROP COLLATION c',
-])('a second object that nobody can place is a reason not to send: %s', (sql) => {
+])('rejects a statement whose second object cannot be mapped: %s', (sql) => {
   expect(sent([sql])[0]).toMatch(/^not sent: /)
 })
 
@@ -211,7 +211,7 @@ test.each([
   ['INSTALL httpfs', 'for good'],
   ['LOAD httpfs', 'extensions'],
   ['CREATE PERSISTENT SECRET s (TYPE s3)', 'for good'],
-])('on a server that others use %s is not sent', (sql, why) => {
+])('does not send %s to a shared server', (sql, why) => {
   expect(sent([sql])).toEqual([expect.stringContaining('not sent: ')])
   expect(sent([sql])[0]).toContain(why)
 })
@@ -232,7 +232,7 @@ test.each([
   'EXECUTE p(pg_terminate_backend(1))',
   'EXPLAIN ANALYZE SELECT pg_terminate_backend(1)',
   "FROM ducklake_expire_snapshots('lake', older_than => now())",
-])('no call reaches what it does not name as an object of the case: %s', (sql) => {
+])('rejects a call that may reach objects outside the case: %s', (sql) => {
   expect(sent([sql])[0]).toMatch(/^not sent: /)
 })
 
@@ -244,18 +244,18 @@ test.each([
     "ATTACH ':memory:' AS ${db:lake}; FROM ducklake_snapshots('${db:lake}')",
   ],
   ["CALL ${db:lake}.set_option('a', '1')", "CALL ${db:lake}.set_option('a', '1')"],
-])('%s names an object of the case', (sql, expected) => {
+])('%s refers to an object of the case', (sql, expected) => {
   expect(sent([sql])).toEqual([expected])
 })
 
 test.each([
   ['CREATE MACRO m() AS 1', 'SELECT ${schema}.m()'],
   ['CREATE TEMP MACRO m() AS 1', 'SELECT m()'],
-])('what the case has made may be called: %s', (made, expected) => {
+])('allows calls to macros that the case created: %s', (made, expected) => {
   expect(sent([made, 'SELECT m()'])[1]).toBe(expected)
 })
 
-test('a shape that was read before says nothing about a column called string', () => {
+test('does not confuse a string literal with a cached column named string', () => {
   expect(sent(['SELECT nextval(string)', "SELECT nextval('main.ids')"])[1]).toBe(
     "SELECT nextval('${schema}.ids')",
   )
@@ -271,7 +271,7 @@ test.each([
   ["ATTACH '' AS p (TYPE postgres)", 'nobody knows where TYPE postgres leads'],
   ["ATTACH ':memory:' AS p (TYPE 'post' || 'gres')", 'nobody knows where TYPE'],
   ["ATTACH 'x.ducklake' AS l (DATA_PATH '/u')", 'nobody knows where DATA_PATH'],
-])('no file is written outside of the folder of the case, on any server: %s', (sql, why) => {
+])("never writes a file outside the case's folder, on any server: %s", (sql, why) => {
   expect(sent([sql], WITH_FILES)[0]).toContain(why)
   expect(sent([sql], OWN)[0]).toContain(why)
 })
@@ -291,16 +291,16 @@ test.each([
   ],
   ["COPY t TO ':memory:x.csv'", "COPY ${schema}.t TO '${dir:files}/_memory_x.csv'"],
   ["COPY t TO '/u/..'", "COPY ${schema}.t TO '${dir:files}/_'"],
-])('%s gets a file of the case', (sql, expected) => {
+])("redirects %s to the case's folder", (sql, expected) => {
   expect(sent([sql], WITH_FILES)).toEqual([expected])
 })
 
-test('a DuckDB that goldeneye has started reads a copy of a database', () => {
+test("keeps the path of a read-only database on goldeneye's own DuckDB, which reads a copy", () => {
   const sql = "ATTACH '/u/books.db' AS b (READ_ONLY)"
   expect(sent([sql], OWN)).toEqual(["ATTACH '/u/books.db' AS ${db:b} (READ_ONLY)"])
 })
 
-test('a refusal names the flag that allows the statement, if there is one', () => {
+test('a rejection names the flag that would allow the statement, if any', () => {
   expect(sent(['VACUUM', "ATTACH 'x.db'"])).toEqual([
     expect.stringMatching(/--unprotected <database> allows it/),
     expect.stringMatching(/--subject-files allows it/),
@@ -308,7 +308,7 @@ test('a refusal names the flag that allows the statement, if there is one', () =
   expect(sent(['INSTALL httpfs'], OWN)[0]).not.toContain('--')
 })
 
-test('a search path leads to the schemas of the case, and a table is found in the one that has it', () => {
+test("maps the search path to the case's schemas and resolves tables through it", () => {
   expect(
     sent([
       'CREATE SCHEMA sales',
@@ -327,7 +327,7 @@ test('a search path leads to the schemas of the case, and a table is found in th
   ])
 })
 
-test('names stay unqualified in a database of the case, where they can reach nothing else', () => {
+test("leaves names unqualified inside one of the case's databases", () => {
   expect(
     sent([
       "ATTACH ':memory:' AS crm",
@@ -347,12 +347,12 @@ test('names stay unqualified in a database of the case, where they can reach not
   ])
 })
 
-test('a temporary table is the one that its session means', () => {
+test("resolves a name to the session's temporary table", () => {
   const statements = ['CREATE TEMP TABLE t (a INT)', 'INSERT INTO t VALUES (1)', 'DROP TABLE t']
   expect(sent(statements).slice(1)).toEqual(['INSERT INTO temp.t VALUES (1)', 'DROP TABLE temp.t'])
 })
 
-test('files that a case writes are in its own folder, and are found there again', () => {
+test("writes files to the case's folder and reads them back from there", () => {
   const statements = [
     "COPY t TO '/data/x.csv'",
     "SELECT * FROM '/data/x.csv', 'y.csv'",
@@ -367,7 +367,7 @@ test('files that a case writes are in its own folder, and are found there again'
   ])
 })
 
-/** A name as inputs write it: qualified or not, with quotes or without. */
+/** A name as it appears in inputs: qualified or not, quoted or not. */
 const anyName = fc
   .array(fc.constantFrom('main', 'public', 'memory', 'sales', '"Odd one"', 't', 'crm'), {
     minLength: 1,
@@ -390,7 +390,7 @@ const anyWrite = fc.tuple(
   anyName,
 )
 
-test('whatever a write names, what is sent names a place of the case', () => {
+test("every write that is sent targets one of the case's schemas or databases", () => {
   fc.assert(
     fc.property(fc.array(anyWrite, { minLength: 1, maxLength: 5 }), (writes) => {
       for (const text of sent(writes.map(([write, name]) => write(name)))) {
@@ -403,7 +403,7 @@ test('whatever a write names, what is sent names a place of the case', () => {
   )
 })
 
-test('any text is sent or refused, and what stands around its statements stays', () => {
+test('any text is either sent or rejected, without an exception', () => {
   const piece = fc.constantFrom(
     'SELECT',
     'FROM',
@@ -435,18 +435,18 @@ test.each([
   "SELECT setval('public.' || 'ids', 5)",
   "SELECT set_config('search_path', 'public', false)",
   'RESET ALL',
-])('on a server of others nobody can tell what this reaches: %s', (sql) => {
+])('rejects a statement with an unknown reach only on a shared server: %s', (sql) => {
   expect(sent([sql])[0]).toMatch(/^not sent: /)
   expect(sent([sql], OWN)[0]).not.toMatch(/^not sent: /)
 })
 
-test('of a statement that was read only its kind and its names are kept, not its syntax tree', async () => {
+test('keeps only the kind and names of a parsed statement, not its syntax tree', async () => {
   const { facts } = (await statementReader()).read('EXPLAIN ANALYZE SELECT a FROM t')
   const kept = new Set(facts?.statements.flatMap((statement) => Object.keys(statement)))
   expect([...kept]).toEqual(['rule', 'start', 'end'])
 })
 
-test('the text of a search path stays a name in later statements', () => {
+test('quotes a search path entry before using it in later statements', () => {
   const [, text] = sent([
     "ATTACH ':memory:' AS crm",
     "SET search_path = 'crm.a; DROP TABLE u; --'; FROM t",
@@ -461,6 +461,6 @@ test.each([
   ['USE shop.main', 'USE "memory".${schema}'],
   ['DROP TABLE shop.t', 'DROP TABLE ${db:crm}.shop.t'],
   ['DROP SCHEMA shop', 'DROP SCHEMA ${db:crm}.shop'],
-])('from an attached database, %s reaches no database of the server', (sql, text) => {
+])('inside an attached database, %s cannot reach another database on the server', (sql, text) => {
   expect(sent(["ATTACH ':memory:' AS crm", 'USE crm', sql]).at(-1)).toBe(text)
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Outcome } from '../../../../src/model/outcome.js'
 import { answerTo, callOf } from '../../../../src/targets/quack/call.js'
 
-test('a statement cannot leave the quotes of the call', () => {
+test("a statement cannot escape the call's quoting", () => {
   expect(callOf('c', "SELECT '${schema}'")).toBe(
     "FROM quack_query_by_name('c', $quack$SELECT '${schema}'$quack$)",
   )
@@ -24,7 +24,7 @@ test.each([
   ['BEGIN', table('Success'), { kind: 'done', affected: undefined }],
   ['SELECT 1 AS "Count"', table('Count', '1'), { kind: 'rows', rows: [['1']] }],
   ['INSERT INTO t VALUES (1) RETURNING i', table('i', '1'), { kind: 'rows', rows: [['1']] }],
-])('what the server answers to %s', (sql, answer, expected) => {
+])("recovers the server's outcome for %s", (sql, answer, expected) => {
   expect(answerTo(sql, answer)).toMatchObject(expected)
 })
 
@@ -41,6 +41,6 @@ test.each([
     'IO Error: Failed to send message: IO Error: Could not connect',
     { kind: 'unknown', reason: 'connection-lost' },
   ],
-])('what an error of the client says of the server', (message, expected) => {
+])("recovers the server's error from the client's", (message, expected) => {
   expect(answerTo('FROM t', failed(message))).toMatchObject(expected)
 })

@@ -92,11 +92,11 @@ test.each([
   expect(reportsIn(log).map((one) => one.name)).toEqual([name])
 })
 
-test('what a server logs every day is no report', () => {
+test('ignores routine log lines', () => {
   expect(reportsIn('LOG:  statement: SELECT 1\nERROR:  relation "t" does not exist\n')).toEqual([])
 })
 
-test('a report has no secret of the statement that it repeats', () => {
+test('masks secrets in a statement that a report quotes', () => {
   const said =
     "thread 'main' panicked at a.rs:1:2:\nno answer to CREATE SECRET s (TYPE s3, SECRET 'hunter2')\n"
   expect(reportsIn(said)[0]?.text).not.toContain('hunter2')

@@ -26,7 +26,7 @@ async function follow(text: string) {
 const panic = (what: string) => `panic: ${what}\n`
 const named = (...whats: string[]) => whats.map((what) => `panic in Go: ${what}`)
 
-test('a file is followed from its end on, and when it is rotated or truncated', async () => {
+test('follows a file from its end, across rotation and truncation', async () => {
   const file = newFile()
   writeFileSync(file, panic('old'))
   const read = await follow(file)
@@ -43,21 +43,24 @@ test('a file is followed from its end on, and when it is rotated or truncated', 
   expect(await read()).toEqual(named('after'))
 })
 
-test('a file that is not there is a mistake of the user', () =>
+test('rejects a missing file', () =>
   expect(openServerLog(newFile())).rejects.toThrow('there is no such file'))
 
-test('what a command prints is read until it is closed', async () => {
+test("reads a command's output until the log is closed", async () => {
   const file = newFile()
   writeFileSync(file, 'ready\n')
   const read = await follow(`tail -n +1 -f ${file}`)
   appendFileSync(file, panic('new'))
-  // A busy machine may need more than one look.
+  // A busy machine may need more than one read.
   let found: readonly string[] = []
   while (found.length === 0) found = await read(true)
   expect(found).toEqual(named('new'))
 })
 
-/** On a busy machine a command may take so long to fail that it seems to follow a silent log: it is tried again. */
+/**
+ * Retries until the command fails. On a busy machine, it may fail so late that it seems to be
+ * following a silent log.
+ */
 async function failureOf(command: () => string): Promise<string> {
   return openServerLog(command()).then(
     (log) => log.close().then(() => failureOf(command)),
@@ -65,12 +68,12 @@ async function failureOf(command: () => string): Promise<string> {
   )
 }
 
-test('a command that fails is a mistake of the user', async () => {
+test('reports a failing command', async () => {
   expect(await failureOf(() => 'cat /nowhere/at-all')).toMatch(/No such file/)
 })
 
-test('the reason of a failure stays when the next try is still running', async () => {
-  // The second try is never quiet, and runs until it is closed.
+test('keeps the failure reason while the next attempt is still running', async () => {
+  // The second attempt prints continuously until it is closed.
   const command = (tried = newFile()) =>
     `while test -e ${tried}; do echo waiting; sleep 0.02; done; touch ${tried}; echo no such container`
   expect(await failureOf(command)).toMatch(/no such container/)
