@@ -9,7 +9,7 @@ import { quoteString } from '../../../src/sql/identifiers.js'
 
 const swap = swapBy(new Uint8Array([3]))
 
-/** The parameters of a type, as they are once they are anonymised. */
+/** Anonymizes texts as parameters of a type. */
 function others(type: string, texts: readonly string[]): readonly Parameter[] {
   const params = texts.map((text) => ({ type, text }))
   const step = { kind: 'statement', session: 'a', statement: statement('', { params }) } as const
@@ -18,7 +18,7 @@ function others(type: string, texts: readonly string[]): readonly Parameter[] {
   return other?.kind === 'statement' ? other.statement.params : []
 }
 
-test('what DuckDB casts to a type, it casts afterwards, for every type of column', async () => {
+test('anonymized values still cast to their type in DuckDB, for every column type', async () => {
   const instance = await DuckDBInstance.create(':memory:')
   const connection = await instance.connect()
   const refused: string[] = []

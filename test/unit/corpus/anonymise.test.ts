@@ -17,7 +17,7 @@ const without = (sql: string, options?: { readonly names: boolean }) =>
     .map((statement) => statement.sql)
     .join('\n')
 
-/** What has to stay of a text: its length, and what kind of character stands where. */
+/** The properties of a text that must be preserved: its length and the kind of each character. */
 const shape = (text: string) =>
   Array.from(text, (letter) => {
     if (/[a-z]/.test(letter)) return 'a'
@@ -44,7 +44,7 @@ describe('values', () => {
     fc.uuid(),
   )
 
-  test('equal ones stay equal, different ones different, and no shape changes', () => {
+  test('preserves equality, inequality, byte length and character kinds', () => {
     fc.assert(
       fc.property(anyValue, anyValue, (one, two) => {
         const [other, another] = [otherValue(swap, one), otherValue(swap, two)]
@@ -68,12 +68,12 @@ describe('values', () => {
     ['5874897-12-31', undefined],
     ['0001-01-01', '0001-01-01'],
     ['', ''],
-  ])('%s: ends of ranges and words of the language stay', (value, same) => {
+  ])('keeps the range limit or keyword %s', (value, same) => {
     if (same !== undefined) expect(otherValue(swap, value)).toBe(same)
     expect(otherValue(swap, value)).toHaveLength(value.length)
   })
 
-  test('numbers stay in the range of their integer type, with their digits', () => {
+  test("keeps a number's digit count and integer type", () => {
     for (let value = 2; value < 300; value += 1) {
       const other = Number(otherValue(swap, String(value)))
       const type = (n: number) => [127, 255, 32767].findIndex((end) => n <= end)
@@ -83,34 +83,34 @@ describe('values', () => {
     expect(new Set(all).size).toBe(300)
   })
 
-  test('1.5 and 1.50 and 001.5 stay one number', () => {
+  test('keeps numbers equal that differ only in leading or trailing zeros', () => {
     const digits = otherValue(swap, '2.5')
     expect(otherValue(swap, '2.500')).toBe(`${digits}00`)
     expect(otherValue(swap, '002.5')).toBe(`00${digits}`)
     expect(otherValue(swap, '-2.5')).toBe(`-${digits}`)
   })
 
-  test('a date and a timestamp of one day stay of one day, and midnight midnight', () => {
+  test('keeps a date and a timestamp on the same day, and keeps midnight', () => {
     const day = otherValue(swap, '2024-02-29')
     expect(day).not.toBe('2024-02-29')
     expect(otherValue(swap, '2024-02-29 00:00:00+02')).toBe(`${day} 00:00:00+02`)
   })
 
-  test('texts with the same beginning keep one, so that patterns still match', () => {
+  test('preserves shared prefixes, so that patterns still match', () => {
     const [name, pattern] = [otherValue(swap, 'Alice Smith'), otherValue(swap, 'Ali%')]
     expect(pattern).toMatch(/^[A-Z][a-z]{2}%$/)
     expect(name.startsWith(pattern.slice(0, 3))).toBe(true)
     expect(otherValue(swap, 'ALICE SMITH')).toBe(name.toUpperCase())
   })
 
-  test('another key gives another value', () => {
+  test('different keys give different replacements', () => {
     const keys = Array.from({ length: 20 }, (_, at) => new Uint8Array([at]))
     expect(new Set(keys.map((key) => otherValue(swapBy(key), 'Alice Smith'))).size).toBe(20)
   })
 })
 
 describe('a case', () => {
-  test('keeps its form, and reads back', () => {
+  test('keeps its token kinds and survives a print and parse round trip', () => {
     fc.assert(
       fc.property(anyCase(), (original) => {
         const { case: other } = anonymiseCase(original, swap)
@@ -129,7 +129,7 @@ describe('a case', () => {
     )
   })
 
-  test('has one value for one value: literals, parameters, patterns, labels', () => {
+  test('replaces a value consistently in literals, parameters and enum labels', () => {
     const text = `CREATE TYPE mood AS ENUM ('gloomy', 'sunny');
 -- private: Alice
 SELECT 'gloomy'::mood, E'gloomy', $$gloomy$$, 4711, '4711', x'4711', 'it''s' /* Alice */;
@@ -154,11 +154,11 @@ SELECT $1, $2, $3;`
     'SELECT sum(a) OVER (ORDER BY b ROWS BETWEEN 22 PRECEDING AND 33 FOLLOWING) FROM t',
     "SELECT s['name'] FROM (SELECT {'name': NULL} AS s)",
     "SELECT date_trunc('month', now()), '${schema:x}', true, INTERVAL 1 DAY",
-  ])('%s: what is no value stays', (sql) => {
+  ])('keeps the literals that are not data in %s', (sql) => {
     expect(without(`${sql};`)).toBe(sql)
   })
 
-  test('says what it kept', () => {
+  test('reports which literals it kept', () => {
     const { kept } = anonymiseCase(parseCase('SELECT 22 LIMIT 33;\nSET threads = 2;', 'x'), swap)
     expect(kept).toEqual([
       { what: 'numbers of rows', count: 1 },
@@ -166,7 +166,7 @@ SELECT $1, $2, $3;`
     ])
   })
 
-  test('has other names when asked', () => {
+  test('replaces identifiers if the `names` option is set', () => {
     const sql = `CREATE TABLE patients (id INTEGER, "Full Name" VARCHAR, count INTEGER);
 WITH sick AS (SELECT id AS x, count(*) FROM patients) SELECT "Full Name" FROM main.patients;
 SELECT 'patients', 'Patients', CAST(id AS VARCHAR) FROM patients;
@@ -180,7 +180,7 @@ ALTER TABLE patients RENAME COLUMN id TO key2;`
     expect(without(sql)).toContain("SELECT 'patients', 'Patients'")
   })
 
-  test('does not say where it came from', () => {
+  test('drops the `from` header', () => {
     const text =
       '-- goldeneye case 1\n-- finding: GE-7f3a9c21\n-- from: w seed=1 index=2\nSELECT 1;\n'
     expect(anonymiseCase(parseCase(text, 'x'), swap).case.header).toEqual({
@@ -188,7 +188,7 @@ ALTER TABLE patients RENAME COLUMN id TO key2;`
     })
   })
 
-  test('quotes what has quotes', () => {
+  test('escapes quotes in replaced strings', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 12 }), (value) => {
         const sql = `SELECT ${quoteString(value)}`
@@ -201,13 +201,13 @@ ALTER TABLE patients RENAME COLUMN id TO key2;`
   })
 })
 
-describe('the data of a COPY', () => {
+describe('COPY data', () => {
   const dataOf = (text: string, options?: { readonly names: boolean }) =>
     statementsOf(anonymiseCase(parseCase(text, 'x.sql'), swap, options).case.plan).flatMap(
       ({ copyData }) => (copyData && 'text' in copyData ? copyData.text : []),
     )
 
-  test('each field becomes what it becomes in a statement; NULL, Booleans and line ends stay', () => {
+  test('replaces fields like literals, and keeps NULL, Booleans and line endings', () => {
     const name = 'Ann\tO"Neill'
     const [text] = dataOf('COPY t FROM stdin;\nAnn\\tO"Neill\t4711\t\\N\tt\t\\\\x00ffab\n\\.')
     const [csv] = dataOf(
@@ -221,13 +221,13 @@ describe('the data of a COPY', () => {
     expect(csv).toBe(`"${other?.replace('"', '""')}",${number},none,t,${bytes}\r\n`)
   })
 
-  test('the names in its first line are the names of the case', () => {
+  test("treats the CSV header's fields as the case's column names", () => {
     const text = 'CREATE TABLE t (city TEXT);\nCOPY t FROM stdin CSV HEADER;\ncity\nRome\n\\.'
     expect(dataOf(text)[0]).toMatch(/^city\n(?!Rome)/)
     expect(dataOf(text, { names: true })[0]).toMatch(/^n\d\n(?!Rome)/)
   })
 
-  test('what cannot be read is left out', () => {
+  test('drops data that it cannot read', () => {
     expect(dataOf('-- @data hex 00ff\nCOPY t FROM stdin (FORMAT binary);')).toEqual([''])
     expect(dataOf('COPY t FROM stdin;\nR\\303\\266m\n\\.')).toEqual([''])
   })

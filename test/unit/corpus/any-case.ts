@@ -43,7 +43,7 @@ const PIECES = [
   '\ufeff',
 ]
 
-/** Any text at all, and often one that looks like what a case file is made of. */
+/** Generates arbitrary text, often containing fragments of case file syntax. */
 export const anySql = () =>
   fc.oneof(
     fc.array(fc.constantFrom(...PIECES), { maxLength: 6 }).map((parts) => parts.join('')),
@@ -124,7 +124,10 @@ const anyStep = (): fc.Arbitrary<Step> =>
 
 const anyNode = () => fc.oneof(fc.constantFrom('leader', 'follower', 'any'), fc.nat(9))
 
-/** A well-formed plan: every step's session is declared, in any order, with unused ones too. */
+/**
+ * Generates well-formed plans. Every step's session is declared, in any order, and some sessions
+ * may be unused.
+ */
 export const anyPlan = (): fc.Arbitrary<Plan> =>
   fc
     .record({
@@ -182,7 +185,7 @@ export const anyCase = (): fc.Arbitrary<Case> =>
     plan: anyPlan(),
   })
 
-/** Not the empty form: it says nothing, and is read back as none. */
+/** Excludes the empty wire form, which is parsed back as undefined. */
 function anyWireForm(): fc.Arbitrary<WireForm> {
   return fc
     .record<WireForm>(
@@ -200,7 +203,7 @@ function anyWireForm(): fc.Arbitrary<WireForm> {
     .filter((form) => Object.keys(form).length > 0)
 }
 
-/** Text that says something: a known difference without a reason is refused. */
+/** Generates non-blank text, because a known difference without a reason is rejected. */
 const anyWords = () =>
   fc.oneof(
     anyText().filter((text) => text.trim() !== ''),

@@ -23,33 +23,23 @@ test.each([
   ['without a match', [KNOWN, REASON], 2, 'with nothing that it covers'],
   ['with an empty reason', [KNOWN, '-- reason:', MATCH], 3, 'malformed'],
   ['with an empty issue', ['-- known: " "', REASON, MATCH], 2, 'malformed'],
-  ['that expires on no day', [KNOWN, REASON, MATCH, '-- expires: 2027-02-30'], 5, 'malformed'],
-  [
-    'of a kind that there is not',
-    [KNOWN, REASON, '-- match: kind=tipe skeleton="x"'],
-    4,
-    'malformed',
-  ],
-  ['of no statement', [KNOWN, REASON, '-- match: kind=type skeleton=""'], 4, 'malformed'],
-  ['that is matched by a text', [KNOWN, REASON, `${MATCH} message="no"`], 4, 'malformed'],
+  ['with an invalid expiry date', [KNOWN, REASON, MATCH, '-- expires: 2027-02-30'], 5, 'malformed'],
+  ['with an unknown kind', [KNOWN, REASON, '-- match: kind=tipe skeleton="x"'], 4, 'malformed'],
+  ['with an empty skeleton', [KNOWN, REASON, '-- match: kind=type skeleton=""'], 4, 'malformed'],
+  ['with a message condition', [KNOWN, REASON, `${MATCH} message="no"`], 4, 'malformed'],
   ['under an unknown condition', [KNOWN, REASON, MATCH, '-- applies: host=x'], 5, 'malformed'],
-  [
-    'of a version without a number',
-    [KNOWN, REASON, MATCH, '-- applies: version<new'],
-    5,
-    'malformed',
-  ],
-])('a known difference %s is refused with its line', (_, lines, line, says) => {
+  ['with a non-numeric version', [KNOWN, REASON, MATCH, '-- applies: version<new'], 5, 'malformed'],
+])('rejects a known difference %s, naming the line', (_, lines, line, says) => {
   const read = () => parseCase(text(...lines), 'k.case.sql')
   expect(read).toThrow(`k.case.sql:${line}: `)
   expect(read).toThrow(says)
 })
 
-test('an owner alone is a comment like any other', () => {
+test('treats `owner` and `reason` without `known` as ordinary comments', () => {
   expect(parseCase(text('-- owner: me', '-- reason: none'), 'a.sql').header).toEqual({})
 })
 
-test('a folder of known differences holds nothing else', async () => {
+test('loads a folder of known differences, rejecting other cases and a missing folder', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-known-folder-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   writeFileSync(join(folder, 'b.case.sql'), text(KNOWN, REASON, MATCH))
@@ -60,7 +50,7 @@ test('a folder of known differences holds nothing else', async () => {
   await expect(loadKnown(join(folder, 'none'))).rejects.toThrow('there is no folder')
 })
 
-test('the names of answers are read back, and any other text there is a comment', () => {
+test('round-trips the result ids in `answers`, and treats any other text there as a comment', () => {
   const answersOf = (line: string) => {
     const parsed = parseCase(text(KNOWN, REASON, MATCH, line), 'a.case.sql')
     return parseCase(printCase(parsed), 'b.case.sql').header.known?.answers
@@ -72,7 +62,7 @@ test('the names of answers are read back, and any other text there is a comment'
   expect(answersOf('-- answers: see the issue')).toBeUndefined()
 })
 
-test('a match is read whole or not at all', () => {
+test('parses a `match` line completely or rejects it', () => {
   expect(
     readMatch(
       'kind=type,value skeleton="a \\"b\\"" types="DECIMAL(18,2), STRUCT(a INTEGER, b VARCHAR)"',
@@ -108,7 +98,7 @@ test.each([
   ['1', '1.0.0', 0],
   ['PostgreSQL 15.4 (Debian 12)', '15', 1],
   ['unknown', '1', undefined],
-])('version %s against %s', (one, other, order) => {
+])('compares version %s with %s', (one, other, order) => {
   const compared = compareVersions(one, other)
   expect(compared === undefined ? undefined : Math.sign(compared)).toBe(order)
 })
@@ -120,7 +110,7 @@ test.each([
   ['profile=lab version<0.31', "it is for version<0.31, and the subject's version is 0.31.2"],
   ['version!=0.31.2', "it is for version!=0.31.2, and the subject's version is 0.31.2"],
   ['oracle=wire', 'it is for oracle=wire, and the oracles are differential, state'],
-])('%s counts here, or says why not', (conditions, why) => {
+])('checks the condition %s, and explains if it does not apply', (conditions, why) => {
   const place = {
     subject: { profile: 'lab', version: '0.31.2' },
     oracles: ['differential', 'state'],
@@ -128,7 +118,7 @@ test.each([
   expect(whyNotHere(readConditions(conditions) ?? [], place)).toBe(why)
 })
 
-test('days of the calendar', () => {
+test('accepts only valid calendar dates', () => {
   const texts = ['2027-02-01', '2024-02-29', '2027-02-29', '2027-13-01', '2027-2-1', '']
   expect(texts.map(isDay)).toEqual([true, true, false, false, false, false])
 })
@@ -136,14 +126,14 @@ test('days of the calendar', () => {
 test.each<[string, Partial<KnownDifferenceHealth>, readonly string[]]>([
   ['still differs', {}, []],
   ['agrees', { shows: 'agrees' }, ['stale']],
-  ['differs otherwise', { shows: 'differs-otherwise' }, ['changed']],
+  ['differs in a new way', { shows: 'differs-otherwise' }, ['changed']],
   ['cannot be run here', { shows: undefined }, []],
-  ['its day is over', { isExpired: true }, ['expired']],
+  ['expired', { isExpired: true }, ['expired']],
   ['too few runs to say', { runs: { counted: 9, seen: 0, wanted: 10 } }, []],
   ['not seen in ten runs', { runs: { counted: 10, seen: 0, wanted: 10 } }, ['unused']],
-  ['three ways to show', { looks: 3 }, []],
-  ['four ways to show', { looks: 4 }, ['too-broad']],
-])('%s', (_, facts, complaints) => {
+  ['three symptoms', { looks: 3 }, []],
+  ['four symptoms', { looks: 4 }, ['too-broad']],
+])('review reasons for a known difference: %s', (_, facts, complaints) => {
   const fine: KnownDifferenceHealth = {
     shows: 'differs',
     isExpired: false,

@@ -4,7 +4,10 @@ import type { Reply } from '../../../src/model/outcome.js'
 import type { Plan, Step } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
 
-/** `a:` is a statement of session a, `a!` one that waits, `a/` a step that closes it. */
+/**
+ * `a:` is a statement in session a, `a!` is a statement that waits for a lock, and `a/` closes the
+ * session.
+ */
 function planOf(text: string): Plan {
   const steps = text.split(' ').map(([session = 'a', kind]): Step => {
     if (kind === '/') return { kind: 'close', session }
@@ -15,21 +18,21 @@ function planOf(text: string): Plan {
 }
 
 test.each([
-  ['the statement behind it', 'a: b! a:', 0, [1]],
-  ['several, of several sessions', 'a: b! c! b:', 0, [1, 2]],
-  ['one of a session that has one already is sent in its turn', 'a: b! b!', 0, [1]],
-  ['one of its own session is', 'a: a! b!', 0, []],
-  ['nothing where a statement stands between them', 'a: b: c!', 0, []],
-  ['nothing waits for one that waits itself', 'a: b! c!', 1, []],
-  ['a session that is closed may be waited for', 'a/ b!', 0, [1]],
-  ['nothing behind the last step', 'a: b!', 2, []],
+  ['sends the next statement ahead if it waits', 'a: b! a:', 0, [1]],
+  ['sends waiting statements of several sessions ahead', 'a: b! c! b:', 0, [1, 2]],
+  ['sends at most one statement per session ahead', 'a: b! b!', 0, [1]],
+  ["does not send a statement of the current step's session ahead", 'a: a! b!', 0, []],
+  ['does not send ahead past a statement that does not wait', 'a: b: c!', 0, []],
+  ['sends nothing ahead of a statement that itself waits', 'a: b! c!', 1, []],
+  ['sends a waiting statement ahead of a close step', 'a/ b!', 0, [1]],
+  ['sends nothing ahead after the last step', 'a: b!', 2, []],
 ])('%s', (_, text, index, waiters) => {
   expect(waitersBehind(planOf(text), index)).toEqual(waiters)
 })
 
 const DONE: Reply = { outcomes: [], status: 'I' }
 
-test('what waits is sent first and answered behind what it waits for; its times say so', async () => {
+test('records that a waiting statement is sent before its blocker and completes after it', async () => {
   const order: string[] = []
   let release: () => void = () => undefined
   const released = new Promise<void>((resolve) => {
@@ -54,7 +57,7 @@ test('what waits is sent first and answered behind what it waits for; its times 
   }
 })
 
-test('what a statement throws that was sent ahead is thrown in its turn', async () => {
+test('throws the error of a statement sent ahead when its step is reached', async () => {
   const ahead = new BlockedWriters(
     (index) => (index === 1 ? Promise.reject(new Error('lost')) : Promise.resolve(DONE)),
     () => 0n,

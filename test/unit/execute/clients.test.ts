@@ -9,7 +9,7 @@ import { statement } from '../../../src/model/statement.js'
 
 const OK: Reply = { outcomes: [{ kind: 'done', affected: 1 }], status: 'I' }
 
-/** Says its session's name so often, and then what all of them share. */
+/** Sends its session's name `times` times, then notes the counter that all clients share. */
 const teller = defineProgram({
   name: 'teller',
   summary: 'tells',
@@ -58,7 +58,7 @@ function client(session: string, args: unknown = {}) {
   return { session, program: 'teller', args, at: 0 }
 }
 
-test('clients run at once, share one thing, and are recorded in the order of time', async () => {
+test('runs clients concurrently with shared state, and records their timestamps', async () => {
   const at = place()
   const events = await runClients([client('a'), client('b')], at)
   expect(at.sent.slice(0, 2)).toEqual(['a0', 'b0'])
@@ -71,14 +71,14 @@ test('clients run at once, share one thing, and are recorded in the order of tim
   expect(facts.at(-1)).toBe('4')
 })
 
-test('one that fails ends the others, and its failure is thrown', async () => {
+test('stops the other clients and rethrows if one client throws', async () => {
   const at = place()
   const running = runClients([client('a', { fails: true }), client('b', { times: 10_000 })], at)
   await expect(running).rejects.toThrow('a mistake of ours')
   expect(at.sent.length).toBeLessThan(10_000)
 })
 
-test('asked to stop, every client stops', async () => {
+test('stops every client when the signal is aborted', async () => {
   const stop = new AbortController()
   const send = async () => {
     stop.abort()
@@ -94,7 +94,7 @@ test.each<[what: unknown, message: string, hint: string]>([
   [{ args: { tmes: 1 } }, 'cannot be started with {"tmes":1}', '"tmes" is not right'],
   [{ args: { fails: 1 } }, 'cannot be started with', '"fails" is not right'],
   [{ args: 'x' }, 'cannot be started with "x"', 'a JSON object such as {"times":2'],
-])('%j is a mistake, said before anything is sent', async (what, message, hint) => {
+])('rejects the client spec %j before sending anything', async (what, message, hint) => {
   const at = place()
   const spec = { ...client('a'), ...(what as object) }
   const error = await runClients([client('b'), spec], at).catch((thrown: unknown) => thrown)
@@ -104,7 +104,7 @@ test.each<[what: unknown, message: string, hint: string]>([
   expect(at.sent).toEqual([])
 })
 
-test('a statement names its node, and after a repair it is known who leads', async () => {
+test("records each statement's node, and the leader after a repair", async () => {
   const nodes: string[] = ['n1', 'n2']
   const program = defineProgram({
     name: 'killer',
@@ -138,7 +138,7 @@ test('a statement names its node, and after a repair it is known who leads', asy
   expect(said.slice(3)).toEqual(['repair', nodes[0]])
 })
 
-test('a repair that is interrupted undoes all the same, once', async () => {
+test('an interrupted repair still undoes the fault, exactly once', async () => {
   const acts: string[] = []
   const faults = new NodeFaults({
     nodes: ['n1'],

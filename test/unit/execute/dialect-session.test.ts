@@ -30,7 +30,10 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true })
 })
 
-/** A session with a table `t`, spoken to as a dialect has it; answers in one line. */
+/**
+ * Opens a session with a table `t` and the given emulation. The returned function sends SQL and
+ * formats the reply as one line.
+ */
 async function openSession(dialect: PostgresEmulation) {
   scopeCount += 1
   const scope = { schema: `goldeneye_dialect_${scopeCount}` }
@@ -46,7 +49,7 @@ async function openSession(dialect: PostgresEmulation) {
   return send
 }
 
-/** What PostgreSQL 15 answers, in the same words; the last read shows what stayed. */
+/** The expected replies are those of PostgreSQL 15. The last column has the rows that remain. */
 test.each<[sql: string, more: Partial<Statement>, answer: string, left: string]>([
   [
     'INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)',
@@ -85,13 +88,13 @@ test.each<[sql: string, more: Partial<Statement>, answer: string, left: string]>
     'BEGIN, INSERT 1, COMMIT, INSERT 1, error binder, I',
     '[["1"]]',
   ],
-])('as in PostgreSQL: %s', async (sql, more, answer, left) => {
+])('behaves like PostgreSQL for %s', async (sql, more, answer, left) => {
   const send = await openSession(POSTGRES)
   expect(await send(sql, more)).toBe(answer)
   expect(await send('SELECT a FROM t ORDER BY a')).toBe(`SELECT ${left}, I`)
 })
 
-test('a batch that begins a transaction leaves it open, and failed after an error', async () => {
+test('a batch with BEGIN leaves its transaction open, or aborted after an error', async () => {
   const send = await openSession(POSTGRES)
   expect(await send('INSERT INTO t VALUES (1); BEGIN; SELECT 1')).toBe(
     'INSERT 1, BEGIN, SELECT [["1"]], T',
@@ -105,14 +108,14 @@ test('a batch that begins a transaction leaves it open, and failed after an erro
   expect(await send('FROM t')).toBe('SELECT [], I')
 })
 
-test('a pipeline in a transaction fails it at its first error, whatever its Syncs', async () => {
+test('a pipeline aborts its transaction at the first error, even with a Sync per statement', async () => {
   const send = await openSession(POSTGRES)
   await send('BEGIN')
   const answer = 'error binder, error transaction, E'
   expect(await send('SELECT nothing; SELECT 1', EACH)).toBe(answer)
 })
 
-test('by itself DuckDB commits each statement of a batch', async () => {
+test('without emulation, DuckDB commits each statement of a batch', async () => {
   const send = await openSession({})
   expect(await send('INSERT INTO t VALUES (1); INSERT INTO t VALUES (1)')).toBe(
     'INSERT 1, error constraint, I',
@@ -120,7 +123,7 @@ test('by itself DuckDB commits each statement of a batch', async () => {
   expect(await send('FROM t')).toBe('SELECT [["1"]], I')
 })
 
-test('parameters go to the statements of a pipeline that name them', async () => {
+test('passes parameters to the pipeline statements that use them', async () => {
   const send = await openSession(POSTGRES)
   const params = [1, 2].map((n) => ({ type: 'INTEGER', text: String(n) }))
   const sql = 'INSERT INTO t VALUES ($1); SELECT $1 + $2 AS s; SELECT a FROM t'
@@ -129,7 +132,7 @@ test('parameters go to the statements of a pipeline that name them', async () =>
   )
 })
 
-test('a reference of the subject’s own kind is left to treat a batch as it does', async () => {
+test('does not emulate batches if the reference has the same profile as the subject', async () => {
   const texts = [
     'CREATE TABLE t (a INTEGER)',
     'INSERT INTO t VALUES (1); SELECT nothing',
@@ -152,7 +155,7 @@ test('a reference of the subject’s own kind is left to treat a batch as it doe
   expect(await left(target.facts.profile)).toEqual([['1']])
 })
 
-test('a statement that is not sent fails no transaction', async () => {
+test('a withheld statement does not abort the transaction', async () => {
   const send = await openSession(POSTGRES)
   expect(await send('BEGIN')).toMatch(/, T$/)
   expect(await send('CREATE TABLE u (id int, at timestamp)')).toMatch(/^error not-sent, T$/)

@@ -43,6 +43,6 @@ test.each<[boolean, string, readonly Step[], readonly (Outcome | undefined)[]]>(
     [{ kind: 'cancel', session: 'a' }, send()],
     [undefined, LOST],
   ],
-])('%s: %s', (expected, _, steps, outcomes) => {
+])('endsConnection returns %s for: %s', (expected, _, steps, outcomes) => {
   expect(ends(steps, outcomes)).toBe(expected)
 })

@@ -24,11 +24,11 @@ test.each([
   ['CREATE TEMP TABLE t (i INTEGER); SELECT 1', false],
   ['PREPARE p AS SELECT 1; SELECT 1', false],
   ["SELECT setseed(0.5); SELECT 'x'", false],
-])('after %s, a new connection can take the place of the old one: %s', (sql, expected) => {
+])('after %s, the connection is replaceable: %s', (sql, expected) => {
   expect(stateAfter(sql).isReplaceable).toBe(expected)
 })
 
-test('a new connection gets the settings of the session, each once, and none that failed', () => {
+test('restores each successful session setting once', () => {
   const state = stateAfter("SET TimeZone = 'UTC'; USE a; SET LOCAL b = 1; USE c; USE a; SELECT 1")
   state.answered(statement('SET nothing = 1'), FAILED)
   expect(state.settings.map(({ sql }) => sql)).toEqual(["SET TimeZone = 'UTC'", 'USE c', 'USE a'])

@@ -19,15 +19,15 @@ function twoWritesAmong(answers: readonly Outcome[], { eachMs = 1n, hasAnyOfNode
   return waited
 }
 
-test('nobody waits for writes on an endpoint that refuses all of them', async () => {
+test('stops waiting if the endpoint rejects every write', async () => {
   expect(await twoWritesAmong(REFUSED)).toEqual(failure('the endpoint acknowledges no write'))
 })
 
-test('an endpoint that has written is waited for, however many writes fail meanwhile', async () => {
+test('keeps waiting after one acknowledged write, however many fail in the meantime', async () => {
   expect(await twoWritesAmong([DONE, ...REFUSED, DONE])).toMatchObject({ kind: 'done' })
 })
 
-test('only after a fault of a node is an endpoint waited for that refuses writes for long', async () => {
+test('waits through a long run of rejected writes only after a node fault', async () => {
   const after = (hasAnyOfNode: boolean) =>
     twoWritesAmong([DONE, ...REFUSED, DONE], { eachMs: 100n, hasAnyOfNode })
   expect(await after(true)).toMatchObject({ kind: 'done' })

@@ -23,17 +23,17 @@ async function smallest(fails: (one: Statement) => boolean, driver?: Driver) {
 
 const checkpoints = ({ sql }: Statement) => sql.includes('CHECKPOINT')
 
-test("a statement loses PostgreSQL's words where they do not matter, and then becomes shorter", async () => {
+test('drops an irrelevant PostgreSQL variant and then shortens the statement', async () => {
   expect(await smallest(checkpoints)).toEqual([['CHECKPOINT', undefined]])
 })
 
-test("PostgreSQL's words stay where they fail, and where a driver sends them", async () => {
+test('keeps the PostgreSQL variant if the failure needs it or a driver sends it', async () => {
   const whole = [[BOTH.sql, BOTH.postgres]]
   expect(await smallest(({ postgres }) => postgres !== undefined)).toEqual(whole)
   expect(await smallest(checkpoints, { name: 'pgx 5', startup: {} })).toEqual(whole)
 })
 
-test('a column is not removed from only one of the two texts of its table', async () => {
+test('does not remove a column from a CREATE TABLE that has a PostgreSQL variant', async () => {
   const postgres = 'CREATE TABLE t (c BYTEA, d INTEGER)'
   const table = statement('CREATE TABLE t (c BLOB, d INTEGER)', { postgres })
   const plan = {
@@ -49,7 +49,7 @@ test('a column is not removed from only one of the two texts of its table', asyn
   expect(statementsOf(reduced.plan)).toEqual([table])
 })
 
-test('a literal is not simplified in only one of the two texts', async () => {
+test('does not simplify literals in a statement that has a PostgreSQL variant', async () => {
   const sql = "SELECT extract(second FROM TIMESTAMP '2026-03-04 05:06:01.7') + 42"
   const both = statement(sql, { postgres: `${sql}::int8` })
   const plan = {

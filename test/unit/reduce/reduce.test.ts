@@ -38,7 +38,7 @@ function assertWellFormed({ sessions, steps }: Plan): void {
   }
 }
 
-/** Fails while the plan holds these texts in this order. */
+/** Returns a predicate that holds while the plan contains these statements in this order. */
 const holds = (needed: readonly string[]) => async (candidate: Case) => {
   assertWellFormed(candidate.plan)
   let at = 0
@@ -46,7 +46,7 @@ const holds = (needed: readonly string[]) => async (candidate: Case) => {
   return at === needed.length
 }
 
-test('exactly the needed statements stay, whatever they are', () =>
+test('keeps exactly the needed statements, wherever they are', () =>
   fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 120 }),
@@ -67,7 +67,7 @@ test('exactly the needed statements stay, whatever they are', () =>
     { numRuns: 50 },
   ))
 
-test('a result is 1-minimal, even where the failure comes and goes with more steps', () =>
+test('returns a 1-minimal case even if the failure is not monotonic in the steps', () =>
   fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 40 }),
@@ -93,7 +93,7 @@ test('a result is 1-minimal, even where the failure comes and goes with more ste
     ),
   ))
 
-test('any plan reduces to a well-formed one, never asks twice, and keeps to its budget', () =>
+test('tries only well-formed candidates, never repeats one, and stays within its budget', () =>
   fc.assert(
     fc.asyncProperty(anyPlan(), fc.nat(40), fc.func(fc.boolean()), async (plan, budget, answer) => {
       const asked: string[] = []
@@ -112,7 +112,7 @@ test('any plan reduces to a well-formed one, never asks twice, and keeps to its 
     { numRuns: 60 },
   ))
 
-test('the same case is reduced the same way', async () => {
+test('tries the same candidates in the same order every time', async () => {
   const steps = Array.from({ length: 30 }, (_, n) =>
     step('ab'[n % 2] ?? 'a', `SELECT ${n}, ${n + 1}`),
   )
@@ -131,7 +131,7 @@ test('the same case is reduced the same way', async () => {
   expect(await trace()).toEqual(await trace())
 })
 
-test('a spent budget or a deadline says that the result may not be minimal', async () => {
+test('marks the result as not minimal if the budget or the time runs out', async () => {
   const steps = Array.from({ length: 50 }, (_, n) => step('a', `SELECT ${n}`))
   const fails = holds(['SELECT 3', 'SELECT 40'])
   const short = await reduceWhile(caseOf(steps), fails, {
@@ -147,7 +147,7 @@ test('a spent budget or a deadline says that the result may not be minimal', asy
   expect(stopped.case).toEqual(caseOf(steps))
 })
 
-test('within two executions for each needed step and halving', async () => {
+test('needs about two executions per needed step and halving', async () => {
   const steps = Array.from({ length: 256 }, (_, n) => step('a', `SELECT ${n}`))
   const result = await reduceWhile(
     caseOf(steps),
@@ -157,7 +157,7 @@ test('within two executions for each needed step and halving', async () => {
   expect(result.executions).toBeLessThanOrEqual(2 * 3 * 8 + 16)
 })
 
-test('no beginning that ends before the known mismatch is run', async () => {
+test('does not run prefixes that end before the known mismatch', async () => {
   const texts = Array.from({ length: 64 }, (_, n) => `SELECT ${n}`)
   const tried: number[] = []
   const fails = async ({ plan }: Case) => {
@@ -169,7 +169,7 @@ test('no beginning that ends before the known mismatch is run', async () => {
   expect(tried).toEqual([50, 1])
 })
 
-test('sessions are merged where one is enough and kept where not', async () => {
+test('merges sessions unless the failure needs several', async () => {
   const steps = [
     step('a', 'BEGIN'),
     step('b', 'SELECT 1'),
@@ -186,7 +186,7 @@ test('sessions are merged where one is enough and kept where not', async () => {
   )
 })
 
-test('a session is closed and opened only where that matters', async () => {
+test('keeps close and open steps only if the failure needs them', async () => {
   const steps: Step[] = [
     step('a', 'SET x = 1'),
     { kind: 'close', session: 'a' },
@@ -199,7 +199,7 @@ test('a session is closed and opened only where that matters', async () => {
   expect(sqls(reopened.case.plan)).toEqual(['close', 'open', 'SELECT 1'])
 })
 
-test('BEGIN goes together with its COMMIT', async () => {
+test('removes a BEGIN together with its COMMIT', async () => {
   const steps = [
     step('a', 'BEGIN'),
     step('a', 'INSERT INTO t SELECT 1'),
@@ -218,7 +218,7 @@ test('BEGIN goes together with its COMMIT', async () => {
   expect(sqls(result.case.plan)).toEqual(['INSERT INTO t VALUES (0)', 'FROM t'])
 })
 
-test('delivery, parameters and nodes become plain, unless they matter', async () => {
+test('simplifies protocol modes, parameters and nodes unless the failure needs them', async () => {
   const params = [
     { type: 'DECIMAL(4,1)', text: "1'5" },
     { type: 'INTEGER', text: null },
@@ -255,13 +255,13 @@ test.each([
   ['INSERT INTO t SELECT 1;DELETE FROM t;SELECT 2', 'DELETE', 'DELETE FROM t'],
   ['SELECT * FROM t WHERE a = 1 ORDER BY b, c', 'ORDER', 'SELECT 0 ORDER BY 0'],
   ['CREATE TABLE t (a INT, b DECIMAL(18,2), c TEXT)', '18', 'CREATE TABLE t (c DECIMAL(18))'],
-])('inside %s', async (sql, needle, expected) => {
+])('reduces within the statement %s', async (sql, needle, expected) => {
   const contains = async ({ plan }: Case) => sqls(plan).some((text) => text.includes(needle))
   const result = await reduceWhile(caseOf([step('a', sql)]), contains, UNLIMITED)
   expect(sqls(result.case.plan)).toEqual([expected])
 })
 
-test('a wrong sum on a real DuckDB becomes a handful of steps', async () => {
+test('reduces a wrong sum on a real DuckDB to a few steps', async () => {
   const instance = await DuckDBInstance.create(':memory:')
   const noise = Array.from({ length: 40 }, (_, n) => [
     step('b', `CREATE TABLE n${n} (i INT)`),
@@ -310,7 +310,7 @@ test('a wrong sum on a real DuckDB becomes a handful of steps', async () => {
   instance.closeSync()
 })
 
-test('wire forms go away part by part, and all of them where they do not matter', async () => {
+test('removes every wire option that the failure does not need', async () => {
   const wire = { results: 'binary', fetchRows: 2, abandon: true } as const
   const steps = [
     step('a', 'SELECT 1', { delivery: 'prepared', wire }),
@@ -330,7 +330,7 @@ test('wire forms go away part by part, and all of them where they do not matter'
   ])
 })
 
-test('what two ways of sending one statement show is reduced to the two of them', async () => {
+test('reduces a mismatch between two protocol modes to those two steps', async () => {
   const way = (sql: string, more: Partial<Statement>) => step('a', sql, { same: 'q1', ...more })
   const sql = "SELECT i, 'x' AS s FROM t WHERE i > 0 ORDER BY i"
   const steps = [
@@ -361,13 +361,13 @@ test('what two ways of sending one statement show is reduced to the two of them'
   expect(shown.every((texts) => new Set(texts).size <= 1)).toBe(true)
 })
 
-test('a name that no other step shares says nothing, and goes', async () => {
+test('drops a `same` label that no other step shares', async () => {
   const steps = [step('a', 'SELECT 1', { same: 'q1' }), step('a', 'SELECT 2', { same: 'q1' })]
   const { case: reduced } = await reduceWhile(caseOf(steps), holds(['SELECT 2']), UNLIMITED)
   expect(reduced.plan.steps).toEqual([step('a', 'SELECT 2')])
 })
 
-test('a text of many statements keeps those that matter, before the inside of any is looked at', async () => {
+test('removes whole statements from a multi-statement query before reducing within them', async () => {
   const texts = Array.from({ length: 32 }, (_, n) => `CREATE TABLE t${n}(a INTEGER, b INTEGER)`)
   const original = caseOf([step('a', texts.join(';\n')), step('a', 'SELECT 1 FROM t9')])
   const asked: string[] = []
@@ -385,11 +385,11 @@ test('a text of many statements keeps those that matter, before the inside of an
     'SELECT 1 FROM t9',
   ])
   const whole = asked.findIndex((all) => all.split('CREATE TABLE').length === 2)
-  // Halves of 32, and not each column of each table.
+  // It should bisect the 32 statements rather than try each column of each table.
   expect(whole).toBeLessThan(32)
 })
 
-test('a statement that is only needed as a simple query between prepared ones becomes a plain one', async () => {
+test('uses SELECT 0 if any simple query between two prepared statements will do', async () => {
   const prepared = step('a', 'SELECT 1', { delivery: 'prepared' })
   const steps = [prepared, step('a', 'CREATE TABLE t (c INTEGER)'), prepared]
   const isBetween = async ({ plan }: Case) =>

@@ -6,7 +6,7 @@ import { reduceWhile } from './reduce-while.js'
 
 const UNLIMITED = { maxExecutions: 100_000, shouldStop: () => false }
 
-/** `a1 b2 a3`: the session and a text for each step. */
+/** Builds a plan from words like `a1 b2 a3`: each is a session letter and the number to select. */
 function planOf(text: string): Plan {
   const steps = text.split(' ').map((word): Step => {
     const session = word.charAt(0)
@@ -29,15 +29,20 @@ function textOf({ steps }: Plan): string {
 const words = (plan: Plan) => textOf(plan).split(' ')
 
 test.each([
-  ['one session after the other where that is enough', 'a1 b2 a3 b4', () => true, 'a1 a3 b4 b2'],
   [
-    'steps move to their like while what must come before does',
+    'runs the sessions one after another if that still fails',
+    'a1 b2 a3 b4',
+    () => true,
+    'a1 a3 b4 b2',
+  ],
+  [
+    'groups steps by session while keeping the order that the failure needs',
     'a1 b2 a3 b4 a5',
     (plan: Plan) => words(plan).indexOf('b2') < words(plan).indexOf('a3'),
     'b2 b4 a1 a3 a5',
   ],
   [
-    'nothing moves where the order is what fails',
+    'moves nothing if the failure needs the exact order',
     'a1 b2 a3',
     (plan: Plan) => textOf(plan) === 'a1 b2 a3',
     'a1 b2 a3',
@@ -58,7 +63,7 @@ test.each([
   expect(orderFails(reduced.plan)).toBe(true)
 })
 
-test('cancels go, all at once or with their sessions, unless one matters', async () => {
+test('removes cancel steps unless the failure needs one', async () => {
   const plan = planOf('a1 a! b2 b! a3')
   const shown = await reduceWhile({ header: {}, plan }, async () => true, UNLIMITED)
   expect(textOf(shown.case.plan)).not.toContain('!')
@@ -66,7 +71,7 @@ test('cancels go, all at once or with their sessions, unless one matters', async
   expect(textOf((await reduceWhile({ header: {}, plan }, needs, UNLIMITED)).case.plan)).toBe('b!')
 })
 
-test('single removals take each step once, by its text', () => {
+test('tries removing each step once, and labels the removal with its SQL', () => {
   const plan = planOf('a1 b! a3')
   const removals = [...lastAttempts(plan, {})].map(
     ({ what, plan: one }) => `${what}: ${textOf(one)}`,

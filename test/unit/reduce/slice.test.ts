@@ -25,7 +25,7 @@ const STEPS = [
   'a: FROM v',
 ].map(step)
 
-test('what the last statement depends on: its session or all, with or without queries and transactions', () => {
+test('slices by session and by all sessions, with and without queries and transactions', () => {
   const slices = [...dependencySlices(STEPS)].map(shown)
   const own = [0, 1, 6, 9]
   const all = [0, 1, 4, 6, 9]
@@ -35,7 +35,7 @@ test('what the last statement depends on: its session or all, with or without qu
   expect(slices).toEqual([own, all, own, withQueries, own, withTransactions].map(pick))
 })
 
-test('a COMMIT depends on what its session used last', () => {
+test('slices a COMMIT by the tables that its session used last', () => {
   const steps = [
     'a: CREATE TABLE t (i INT)',
     'b: CREATE TABLE u (i INT)',
@@ -63,7 +63,7 @@ const BATCHES = [
   'a: SELECT * FROM s.t',
 ].map(step)
 
-test('batches keep the statements on the tables that the last step reads, and on those that fill them', () => {
+test('keeps the batch statements for the tables that the last step reads, and their sources', () => {
   const tables = ['a: CREATE SCHEMA s', 'a: CREATE TABLE s.t (i INT); CREATE TABLE s.u (i INT)']
   const [write, last] = ['b: INSERT INTO s.t SELECT * FROM s.u', 'a: SELECT * FROM s.t']
   expect([...statementSlices(BATCHES)].map(shown)).toEqual([
@@ -73,12 +73,12 @@ test('batches keep the statements on the tables that the last step reads, and on
   ])
 })
 
-test('a wrong end state names its table', () => {
+test('slices an end-state mismatch by the table in its summary', () => {
   const [smallest] = statementSlices(BATCHES, 'rows:s.u differs')
   expect(shown(smallest)).toEqual(['a: CREATE SCHEMA s', 'a: CREATE TABLE s.u (i INT)'])
 })
 
-test('the text for PostgreSQL loses the same statements', () => {
+test('removes the same statements from the PostgreSQL variant', () => {
   const text = (type: string) => `CREATE TABLE u (i INT); CREATE TABLE t (b ${type})`
   const both = statement(text('BLOB'), { postgres: text('BYTEA') })
   const [smallest] = statementSlices([{ kind: 'statement', session: 'a', statement: both }], 't')
@@ -87,14 +87,14 @@ test('the text for PostgreSQL loses the same statements', () => {
   ])
 })
 
-test('a batch stays whole where its text for PostgreSQL has more statements', () => {
+test('keeps a batch whole if its PostgreSQL variant has more statements', () => {
   const sql = 'CREATE TABLE u (i INT); CREATE TABLE t (i INT)'
   const both = statement(sql, { postgres: `SET x = 1; ${sql}` })
   const steps: Step[] = [{ kind: 'statement', session: 'a', statement: both }]
   expect([...statementSlices(steps, 't')][0]).toEqual(steps)
 })
 
-test('no steps, no slices', () => expect([...dependencySlices([])]).toEqual([]))
+test('yields no slices for an empty plan', () => expect([...dependencySlices([])]).toEqual([]))
 
 test.each([
   [['a: close', 'a: SELECT 1'], undefined],
@@ -103,7 +103,7 @@ test.each([
     ['a: close', 'a: close', 'a: open', 'a: open', 'a: SELECT 1'],
     ['a: close', 'a: open', 'a: SELECT 1'],
   ],
-])('tidy %j', (texts, expected) => {
+])('tidies the open and close steps in %j', (texts, expected) => {
   const sessions = [
     { name: 'a', node: 'any' as const },
     { name: 'b', node: 'any' as const },

@@ -7,7 +7,7 @@ import { statement } from '../../../src/model/statement.js'
 import { type Reduction, reduceCase } from '../../../src/reduce/reduce.js'
 import { type CandidateResult, candidateKey } from '../../../src/reduce/search.js'
 
-/** Numbers that look random and hang on a text alone. */
+/** Hashes a text to a deterministic pseudorandom number. */
 function hash(text: string): number {
   let value = 2166136261
   for (const character of text) value = Math.imul(value ^ character.charCodeAt(0), 16777619)
@@ -47,7 +47,7 @@ interface Asked {
   readonly most: number
 }
 
-/** Reduces with so many workers, each candidate answered after a while that hangs on nothing but chance. */
+/** Reduces a plan with this many workers, answering each candidate after a random delay. */
 async function reduceWith(
   workers: number,
   plan: Plan,
@@ -74,7 +74,7 @@ async function reduceWith(
   return { reduction, keys, most }
 }
 
-test('any number of workers ends at the same case, for the same price, whoever is slow', () =>
+test('gives the same result and execution count for any number and timing of workers', () =>
   fc.assert(
     fc.asyncProperty(
       anyPlan,
@@ -105,19 +105,19 @@ const steps = Array.from(
 )
 const long: Plan = { sessions: [{ name: 'a', node: 'any' }], steps, features: [] }
 
-test('candidates do run at once', async () => {
+test('runs candidates concurrently', async () => {
   const { most } = await reduceWith(4, long, { salt: '', budget: 100, delays: () => 2 })
   expect(most).toBe(4)
 })
 
-test('what is thrown by a candidate that is needed is thrown on, by another it is not', async () => {
+test('rethrows an error from a needed candidate, but not from a speculative one', async () => {
   const broken = async (candidate: Case): Promise<CandidateResult> => {
     if (candidate.plan.steps.length < 40) throw new Error('the target is lost')
     return { fails: false }
   }
   const options = { maxExecutions: 100, shouldStop: () => false, workers: 4 }
   await expect(reduceCase({ header: {}, plan: long }, broken, options)).rejects.toThrow('lost')
-  // Half of the steps is the first candidate and fails: those that ran beside it are not needed.
+  // The first candidate has half of the steps and is accepted, so those that ran concurrently are not needed.
   const besides = async (candidate: Case): Promise<CandidateResult> => {
     if (candidate.plan.steps.length === 20) return { fails: true }
     if (candidate.plan.steps.length > 20) throw new Error('the target is lost')
@@ -127,7 +127,7 @@ test('what is thrown by a candidate that is needed is thrown on, by another it i
   expect(reduced.plan.steps).toHaveLength(20)
 })
 
-test('a reduction that was stopped goes on where it stopped, runs nothing twice and ends alike', () =>
+test('resumes a stopped reduction without repeating candidates, and reaches the same result', () =>
   fc.assert(
     fc.asyncProperty(
       anyPlan,

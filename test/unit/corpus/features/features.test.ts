@@ -21,7 +21,7 @@ interface Said {
   readonly reply?: Partial<Reply>
 }
 
-/** A step of a session and what was answered. */
+/** Builds a step of a session with its reply. */
 function sent(session: string, one: string | Statement, reply: Partial<Reply> = {}): Said {
   const text = typeof one === 'string' ? statement(one) : one
   return { step: { kind: 'statement', session, statement: text }, reply }
@@ -49,7 +49,7 @@ function features(said: readonly Said[], explained: readonly string[] = []): rea
   return featuresOf(plan, observed, FUNCTIONS)
 }
 
-/** Those of some kinds only. */
+/** Filters features by their kind prefix. */
 function ofKinds(found: readonly string[], ...kinds: readonly string[]): readonly string[] {
   return found.filter((feature) => kinds.includes(feature.split(':')[0] ?? ''))
 }
@@ -64,8 +64,8 @@ const rows = (types: readonly string[], cells: readonly (string | null)[][]): Pa
   ],
 })
 
-describe('a statement by its text', () => {
-  test('its kind, its clauses, the functions and operators; names of the case are none', () => {
+describe('features from the SQL text', () => {
+  test('lists the kind, clauses, functions and operators, but no user-defined names', () => {
     const sql =
       "SELECT lower(x) || 'y', sum(DISTINCT z) FILTER (WHERE b) OVER (), mine(1), rank() OVER () FROM t"
     expect(
@@ -89,7 +89,7 @@ describe('a statement by its text', () => {
     `)
   })
 
-  test('what is no statement has no words of its own', () => {
+  test('classifies an unknown statement as `other`, without its words', () => {
     expect(
       ofKinds(features([sent('a', 'FROBNICATE secret TABLE')]), 'statement', 'clause'),
     ).toEqual(['statement:other'])
@@ -98,7 +98,7 @@ describe('a statement by its text', () => {
     ])
   })
 
-  test('a catalog operation with its turns, where it stands and how it ends', () => {
+  test('lists a DDL statement with its modifiers, transaction state and outcome', () => {
     const said = [
       sent('a', 'BEGIN', { status: 'T' }),
       sent('a', 'CREATE OR REPLACE TEMP TABLE t (k INTEGER PRIMARY KEY)', { status: 'T' }),
@@ -150,7 +150,7 @@ describe('types', () => {
     ],
   ])('%s', (text, expected) => expect(edges(text)).toEqual(expected))
 
-  test('of results, parameters, columns and casts', () => {
+  test('lists the types of results, parameters, columns and casts', () => {
     const params = [
       { type: 'DATE', text: null },
       { type: 'DECIMAL(9,2)', text: '1' },
@@ -228,7 +228,7 @@ describe('errors', () => {
     expect(messageTemplate(message, significantTokens(sql))).toBe(template)
   })
 
-  test('a process that died is a feature, and its statements are not said twice', () => {
+  test('lists a crash as an error feature without a message', () => {
     const crash: Outcome = { kind: 'unknown', reason: 'crash', detail: 'the process died' }
     const found = features([sent('a', 'SELECT 1', { outcomes: [crash], status: undefined })])
     expect(ofKinds(found, 'error', 'refused', 'message')).toEqual([
@@ -239,7 +239,7 @@ describe('errors', () => {
 })
 
 describe('sessions', () => {
-  test('two sessions meet on a table, and the first one has not committed', () => {
+  test("lists two sessions using the same table, with the first one's transaction state", () => {
     const said = [
       sent('a', 'BEGIN', { status: 'T' }),
       sent('a', 'INSERT INTO s.t VALUES (1)', { status: 'T' }),
@@ -255,7 +255,7 @@ describe('sessions', () => {
     ])
   })
 
-  test('what becomes of transactions, and what disturbs', () => {
+  test('lists transaction outcomes, closed sessions and cancellations', () => {
     const said: readonly Said[] = [
       sent('a', 'BEGIN', { status: 'T' }),
       sent('a', 'INSERT INTO t VALUES (1)', {
@@ -282,7 +282,7 @@ describe('sessions', () => {
     `)
   })
 
-  test('a transaction inside of one text', () => {
+  test('tracks a transaction within a multi-statement query', () => {
     const outcomes = [DONE, DONE, DONE]
     const found = features([sent('a', 'BEGIN; INSERT INTO t VALUES (1); COMMIT', { outcomes })])
     expect(ofKinds(found, 'transaction')).toEqual([
@@ -304,7 +304,7 @@ describe('sessions', () => {
   })
 })
 
-test('deliveries, places, answers and what the header declares', () => {
+test('lists protocol modes, sessions, nodes, result sizes and declared features', () => {
   const one = statement('SELECT 1; SELECT 2', {
     delivery: 'pipeline',
     wire: { results: 'binary', sync: 'each' },
@@ -332,7 +332,7 @@ test('deliveries, places, answers and what the header declares', () => {
   `)
 })
 
-test('a plan is its edges, with the kinds of joins and scans, and without names', () => {
+test('lists the edges of a query plan with join and scan types, but no table names', () => {
   const scan = { name: 'SEQ_SCAN ', children: [], extra_info: { Table: 't', Type: 'Index Scan' } }
   const join = { name: 'HASH_JOIN', children: [scan, scan], extra_info: { 'Join Type': 'LEFT' } }
   const explained = JSON.stringify([{ name: 'PROJECTION', children: [join] }])
@@ -346,7 +346,7 @@ test('a plan is its edges, with the kinds of joins and scans, and without names'
   expect([...planFeatures('{"name": 1}')]).toEqual([])
 })
 
-test('no name and no literal of a case is in its features', () => {
+test("never includes a case's identifiers or literals in its features", () => {
   const said = [
     sent('a', 'CREATE TABLE hush (quiet secretype, n INTEGER DEFAULT 4711)'),
     sent('a', "INSERT INTO hush VALUES ('hunter2', 4711)", {

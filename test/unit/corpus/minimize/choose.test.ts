@@ -21,7 +21,7 @@ const kept = (choice: CorpusSelection): readonly string[] =>
 const weightOf = (choice: CorpusSelection): number =>
   choice.kept.reduce((sum, { candidate: { weight } }) => sum + weight, 0)
 
-/** Corpora with few features, so that cases compete for them. */
+/** Generates corpora with few features, so that cases compete for them. */
 const anyCorpus: fc.Arbitrary<readonly Candidate[]> = fc
   .array(
     fc.record({
@@ -39,8 +39,8 @@ function featuresOf(candidates: readonly Candidate[]): readonly string[] {
   return [...new Set(candidates.flatMap(({ features }) => features))].sort()
 }
 
-describe('what stays', () => {
-  test('all features, nothing twice, every case that is not pinned for something that it alone brings', () =>
+describe('selection', () => {
+  test('covers all features, and keeps only cases that are pinned or have a unique feature', () =>
     fc.assert(
       fc.property(anyCorpus, (corpus) => {
         const choice = chooseCases(corpus)
@@ -73,7 +73,7 @@ describe('what stays', () => {
       { numRuns: 50 },
     ))
 
-  test('a choice that is made again is the same', () =>
+  test('choosing again keeps the same cases', () =>
     fc.assert(
       fc.property(anyCorpus, (corpus) => {
         const before = kept(chooseCases(corpus))
@@ -83,7 +83,7 @@ describe('what stays', () => {
       { numRuns: 50 },
     ))
 
-  test('greedy is led astray, and the choice is not', () => {
+  test('avoids a case that would mislead a plain greedy choice', () => {
     const corpus = [
       candidate('half-1', 'abcx'),
       candidate('half-2', 'defy'),
@@ -92,27 +92,29 @@ describe('what stays', () => {
     expect(kept(chooseCases(corpus))).toEqual(['half-1', 'half-2'])
   })
 
-  test('nothing at all, and cases without features', () => {
+  test('handles an empty corpus and cases without features', () => {
     expect(chooseCases([])).toEqual({ kept: [], gone: [], featuresBefore: 0, featuresAfter: 0 })
     expect(kept(chooseCases([candidate('empty', '')]))).toEqual([])
   })
 })
 
-describe('stable', () => {
+describe('stability', () => {
   const twin = (name: string, more: Partial<Candidate> = {}) => candidate(name, 'ab', more)
 
   test.each([
-    ['what was kept before', [twin('a'), twin('b', { wasKept: true, age: 9 })]],
+    ['the previously kept one', [twin('a'), twin('b', { wasKept: true, age: 9 })]],
     ['the older one', [twin('a', { age: 2 }), twin('b', { age: 1 })]],
     ['the cheaper one', [twin('a', { weight: 2 }), twin('b')]],
     ['the pinned one', [twin('a', { wasKept: true, age: 0 }), twin('b', { isPinned: true })]],
-  ])('of twins stays %s', (_, corpus) => expect(kept(chooseCases(corpus))).toEqual(['b']))
+  ])('of two cases with the same features, keeps %s', (_, corpus) =>
+    expect(kept(chooseCases(corpus))).toEqual(['b']),
+  )
 
-  test('of equals the first by name', () => {
+  test('breaks a complete tie by name', () => {
     expect(kept(chooseCases([twin('b'), twin('a')]))).toEqual(['a'])
   })
 
-  test('a new case that does the work of two changes nothing, one that saves a tenth does', () => {
+  test('replaces two kept cases with a new one only if that saves at least 10%', () => {
     const old = [
       candidate('a', 'ab', { weight: 10, wasKept: true }),
       candidate('b', 'cd', { weight: 10, wasKept: true }),
@@ -122,7 +124,7 @@ describe('stable', () => {
     expect(kept(chooseCases([...old, both(15)]))).toEqual(['both'])
   })
 
-  test('what was kept goes when others have come to bring all that it brings', () => {
+  test('drops a previously kept case once others cover all its features', () => {
     const corpus = [
       candidate('a', 'a', { wasKept: true }),
       candidate('pin', 'ab', { isPinned: true }),
@@ -132,7 +134,7 @@ describe('stable', () => {
 })
 
 describe('the exact optimum', () => {
-  test('branch and bound knows better than greedy', () => {
+  test('branch and bound finds a cheaper cover than greedy', () => {
     const corpus = [
       candidate('lure', 'abcd', { weight: 3 }),
       candidate('a', 'abe', { weight: 2 }),
@@ -141,7 +143,7 @@ describe('the exact optimum', () => {
     expect(exactWeight(corpus)).toBe(4)
   })
 
-  test('small corpora are within 5 % of it', () => {
+  test('the selection for a small corpus is within 5% of the optimum', () => {
     for (let salt = 1; salt <= 40; salt += 1) {
       const corpus = randomCorpus(salt)
       const loss = weightOf(chooseCases(corpus)) / exactWeight(corpus) - 1
@@ -156,13 +158,13 @@ describe('a large corpus', () => {
   const choice = chooseCases(corpus)
   const stays = choice.kept.map(({ candidate: one }) => one)
 
-  test('has all features, each case for something that it alone brings, in any order', () => {
+  test('covers all features without redundant cases, regardless of input order', () => {
     expect(featuresOf(stays)).toEqual(featuresOf(corpus))
     expect(choice.kept.filter(({ alone }) => alone.length === 0)).toEqual([])
     expect(kept(chooseCases(corpus.toReversed()))).toEqual(kept(choice))
   })
 
-  test('is cheaper than greedy alone, and stays when new cases come', () => {
+  test('beats a plain greedy choice, and stays stable when cases are added', () => {
     const { items, names } = numbered(corpus)
     const greedy = completed(items, { items: [], counts: new Int32Array(names.length) })
     const greedyWeight = greedy?.items.reduce((sum, { candidate: one }) => sum + one.weight, 0)
@@ -176,13 +178,13 @@ describe('a large corpus', () => {
     }))
     const after = new Set(kept(chooseCases([...remembered, ...more])))
     const lost = stays.filter(({ name }) => !after.has(name))
-    // Only what new cases have made redundant has gone.
+    // Only cases that the new ones made redundant were dropped.
     expect(lost.length).toBeLessThanOrEqual(after.size - (stays.length - lost.length))
     expect(kept(chooseCases(remembered))).toEqual(kept(choice))
   })
 })
 
-/** Cases of very different size and weight. */
+/** Generates cases with widely varying feature counts and weights. */
 function randomCorpus(
   salt: number,
   size?: { readonly cases: number; readonly features: number },

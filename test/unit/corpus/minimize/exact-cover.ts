@@ -7,8 +7,8 @@ interface Choice {
 }
 
 /**
- * The least weight with which candidates have all features of all, by branch and bound: the judge of the greedy choice.
- * Exponential, for two or three dozen candidates.
+ * Computes the minimum weight of a full feature cover by branch and bound, as a yardstick for the
+ * greedy selection. It takes exponential time, so use it for at most two or three dozen candidates.
  */
 export function exactWeight(candidates: readonly Candidate[]): number {
   const numbers = new Map<string, bigint>()
@@ -25,7 +25,7 @@ export function exactWeight(candidates: readonly Candidate[]): number {
   return new Search(choices, [...numbers.values()]).least(all)
 }
 
-/** One search for the least weight. A class because the best bound so far is shared by all branches. */
+/** One search for the minimum weight. All branches share the best bound so far. */
 class Search {
   private best: number
   private readonly having: ReadonlyMap<bigint, readonly Choice[]>
@@ -54,7 +54,10 @@ class Search {
       this.branch(missing & ~bits, spent + weight)
   }
 
-  /** Whoever has the feature that the fewest have: one of them has to be chosen. The best for their weight first. */
+  /**
+   * Returns the candidates with the rarest missing feature, since one of them must be chosen. The
+   * best value per weight comes first.
+   */
   private scarcest(missing: bigint): readonly Choice[] {
     let found: readonly Choice[] = []
     for (const feature of this.features) {
@@ -66,7 +69,7 @@ class Search {
     return found.toSorted((one, other) => worth(other) - worth(one))
   }
 
-  /** No cover is cheaper than the cheapest share that each missing feature must pay. */
+  /** A lower bound: each missing feature costs at least its cheapest share of some candidate's weight. */
   private bound(missing: bigint): number {
     let sum = 0
     for (const feature of this.features) {
@@ -76,7 +79,7 @@ class Search {
       )
       sum += Math.min(...shares)
     }
-    // The sum of many quotients must not cut a branch that is as good.
+    // Allow for rounding errors, so that an equally good branch is not pruned.
     return sum - 1e-9
   }
 }

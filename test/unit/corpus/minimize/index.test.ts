@@ -20,7 +20,7 @@ function newPath(): string {
   return join(folder, 'reports', 'features.ndjson')
 }
 
-/** Opens the index, gives it to `use`, and closes it. */
+/** Opens the index, passes it to `use`, and closes it. */
 function withIndex<T>(path: string, use: (index: FeatureIndex) => T, facts = FACTS): T {
   const index = new FeatureIndex(path, facts)
   try {
@@ -30,7 +30,7 @@ function withIndex<T>(path: string, use: (index: FeatureIndex) => T, facts = FAC
   }
 }
 
-test('what was written is there again, with what was chosen and since when it is known', () => {
+test('persists observations, the selection and the age of each case', () => {
   const path = newPath()
   withIndex(path, (index) => {
     expect(index.ageOf('k1')).toBe(1)
@@ -52,7 +52,7 @@ test('what was written is there again, with what was chosen and since when it is
   })
 })
 
-test('a torn line is ignored, and does not swallow the next one', () => {
+test('ignores a truncated line without losing the next one', () => {
   const path = newPath()
   withIndex(path, (index) => index.add(CASE))
   appendFileSync(path, '{"key":"k2","duckdb":"v1.5.6","ver')
@@ -71,7 +71,7 @@ test('a torn line is ignored, and does not swallow the next one', () => {
   })
 })
 
-test('another DuckDB, other features and a longer time limit are observed anew; the age stays', () => {
+test('discards observations for a new DuckDB, feature version or longer timeout, but keeps the age', () => {
   const path = newPath()
   withIndex(path, (index) => index.add({ ...CASE, timedOutMs: 30_000 }))
   const known = (facts: Partial<IndexFacts>) =>
@@ -84,13 +84,13 @@ test('another DuckDB, other features and a longer time limit are observed anew; 
   withIndex(path, (index) => expect(index.ageOf('k1')).toBe(1), { ...FACTS, duckdb: 'v1.6.0' })
 })
 
-test('an index that cannot be written is the user’s mistake', () => {
+test('throws a usage error if the index cannot be written', () => {
   const path = newPath()
   withIndex(path, () => undefined)
   expect(() => new FeatureIndex(join(path, 'x'), FACTS)).toThrow(UsageError)
 })
 
-test('the key is the contents and how they are read, not the name', () => {
+test('derives the key from the contents and the extension, not the file name', () => {
   const bytes = Buffer.from('SELECT 1;')
   expect(keyOf('a/x.sql', bytes)).toBe(keyOf('b/y.SQL', bytes))
   expect(keyOf('x.sql', bytes)).not.toBe(keyOf('x.test', bytes))
@@ -113,7 +113,7 @@ test.each([
   ['corpus/seeds/known', 'SELECT 1;', undefined],
 ])('%s %j is pinned: %s', (path, text, why) => expect(pinnedBy(path, text)).toBe(why))
 
-test('a weight is the number of statements, and more only where the clock leaves no doubt', () => {
+test('weights a case by its statement count, and higher only if it is clearly slow', () => {
   const usual = { ms: 10, statements: 6 }
   const [one, noisy, long, slow, verySlow] = weightsOf([
     usual,
@@ -132,14 +132,14 @@ test('a weight is the number of statements, and more only where the clock leaves
   expect(weightsOf([])).toEqual([])
 })
 
-test('a choice that was torn is not taken for a case', () => {
+test('ignores a truncated selection line', () => {
   const path = newPath()
   withIndex(path, () => undefined)
   writeFileSync(path, '{"kept":["k1"],"gone":["k2"')
   withIndex(path, (index) => expect(index.wasKept('k1')).toBe(false))
 })
 
-test('a file that is no index is not written to', () => {
+test('does not write to a file that is not an index', () => {
   const path = join(newPath(), '..', '..', 'mine.case.sql')
   writeFileSync(path, 'SELECT 1;\n')
   expect(() => withIndex(path, () => undefined)).toThrow('is no index of features')

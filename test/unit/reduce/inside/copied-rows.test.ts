@@ -13,7 +13,7 @@ const ROWS = Array.from({ length: 20 }, (_, at) => [
 
 const COPY = 'COPY t (a, b, c) FROM STDIN'
 
-/** The data of the only step that is left, where it still has the wanted text. */
+/** Returns the COPY data of the case's first step. */
 function dataIn({ plan }: Case): CopyData | undefined {
   const [step] = plan.steps
   return step?.kind === 'statement' ? step.statement.copyData : undefined
@@ -23,7 +23,7 @@ test.each([
   ['text', `${String.raw`the\n"one", \\ it\tis`}\n`],
   ['csv', '"the\n""one"", \\ it\tis"\n'],
   ['binary', undefined],
-] as const)('one row and one column of a COPY in %s stay', async (format, left) => {
+] as const)('reduces a COPY in %s format to one row and one column', async (format, left) => {
   const copyData = copyRows(format, ROWS)
   const sql = `${COPY} (FORMAT ${format})`
   const steps = [

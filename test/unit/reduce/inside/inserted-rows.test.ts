@@ -4,7 +4,7 @@ import { statement } from '../../../../src/model/statement.js'
 import { duckdbGrammar } from '../../../../src/targets/duckdb/grammar.js'
 import { reduceWhile } from '../reduce-while.js'
 
-test('one row of thousands stays, and few candidates are long', async () => {
+test('reduces an INSERT of thousands of rows to one, with few long candidates', async () => {
   const rows = Array.from({ length: 5_000 }, (_, at) => `(${at}, 'x${at}')`)
   const sql = `INSERT INTO t VALUES ${rows.join(', ')} RETURNING a`
   const original: Case = {

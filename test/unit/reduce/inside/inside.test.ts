@@ -50,7 +50,7 @@ async function reducedWhile(
 
 type Rows = readonly (readonly string[] | undefined)[]
 
-/** What the statements answer in a database of their own; nothing for one that fails. */
+/** Runs a plan in a fresh database and returns each statement's result, or undefined if it fails. */
 async function answers(plan: Plan): Promise<Rows> {
   const connection = await instance.connect()
   await connection.run("ATTACH ':memory:' AS fresh; USE fresh")
@@ -67,7 +67,7 @@ async function answers(plan: Plan): Promise<Rows> {
   return rows
 }
 
-test('a number of rows or characters becomes the smallest that still fails', async () => {
+test('lowers a row or character count to the smallest that still fails', async () => {
   const isCutAt = (rowsMax: number) => async (plan: Plan) =>
     (await answers(plan)).some((rows) => (rows?.length ?? 0) > rowsMax)
   const rows = await reducedWhile(['SELECT i FROM range(65537) r(i)'], isCutAt(1025))
@@ -78,7 +78,7 @@ test('a number of rows or characters becomes the smallest that still fails', asy
   expect(sqls(cell.case.plan).join()).toMatch(/, 99\d\)/)
 })
 
-describe('a column goes with all that mentions it', () => {
+describe('removing a column', () => {
   const texts = [
     'CREATE TABLE t (a INTEGER PRIMARY KEY, b DECIMAL(18,2) DEFAULT 3, c DATE, CHECK (a > b), UNIQUE (a, b))',
     "CREATE VIEW v AS SELECT a, b FROM t WHERE c > DATE '2000-01-01' AND a < 3 OR b > 1",
@@ -92,7 +92,7 @@ describe('a column goes with all that mentions it', () => {
   ]
   const params = ['1', '2', '3'].map((text) => ({ type: 'INTEGER', text }))
 
-  test('b of t', () => {
+  test('removes every mention of the column, but not same-named columns of other tables', () => {
     const plan = planOf(texts.map((sql) => step(sql, sql.includes('$') ? { params } : {})))
     const without = [...columnRemovals(plan, grammar)]
     expect(without.map(({ what }) => what)).toEqual([
@@ -118,7 +118,7 @@ describe('a column goes with all that mentions it', () => {
     })
   })
 
-  test('the last column and what the last step is about have to stay', () => {
+  test("keeps a table's only column and the columns that the last step needs", () => {
     expect([...columnRemovals(planOf([step('CREATE TABLE t (a INTEGER)')]), grammar)]).toEqual([])
     const needsB = ['CREATE TABLE t (a INTEGER, b INTEGER)', 'SELECT b FROM t'].map((sql) =>
       step(sql),
@@ -129,7 +129,7 @@ describe('a column goes with all that mentions it', () => {
   })
 })
 
-describe('what is not worth running', () => {
+describe('whether an edited statement is worth running', () => {
   test.each([
     ['SELECT a FROM t', 'SELECT FROM t', false],
     ['SELECT * FROM t', 'FROM t', false],
@@ -169,11 +169,11 @@ test.each([
   ["SELECT ' a  b '", "SELECT ' a  b '"],
   ['SELECT - -1', 'SELECT - -1'],
   ['SELECT NULL :: DATE', 'SELECT NULL::DATE'],
-])('laid out: %j', (before, after) => {
+])('normalizes the whitespace of %j', (before, after) => {
   expect(layOut(before)).toBe(after)
 })
 
-test('a statement keeps the parameters that it names', () => {
+test('keeps and renumbers only the parameters that a statement still uses', () => {
   const params = ['x', 'y', 'z'].map((text) => ({ type: 'VARCHAR', text }))
   const before = statement('SELECT $1, $2, $3, $2', { params, delivery: 'extended' })
   expect(withSql(before, 'SELECT $3, $1, $3')).toEqual({
@@ -185,7 +185,7 @@ test('a statement keeps the parameters that it names', () => {
   expect(withSql(before, 'SELECT ?, ?, ?').params).toEqual(params)
 })
 
-describe('on a real DuckDB', () => {
+describe('reducing on a real DuckDB', () => {
   test.each<[string, readonly string[], (rows: Rows) => boolean, readonly string[]]>([
     [
       'a type',
@@ -247,7 +247,7 @@ describe('on a real DuckDB', () => {
         'INSERT INTO t VALUES (0)',
       ],
     ],
-  ])('%s', async (_, texts, shows, smallest) => {
+  ])('reduces a case that depends on %s', async (_, texts, shows, smallest) => {
     const holds = async (plan: Plan) => shows(await answers(plan))
     const result = await reducedWhile(texts, holds)
     expect(sqls(result.case.plan)).toEqual(smallest)
@@ -258,7 +258,7 @@ describe('on a real DuckDB', () => {
   })
 })
 
-test('names become short and always the same', async () => {
+test('replaces names with short canonical ones', async () => {
   const texts = [
     'CREATE TABLE "Big Table" ("First Column" INTEGER, customer_id INTEGER)',
     'SELECT "First Column" + customer_id AS the_sum FROM "Big Table" AS bt WHERE bt.customer_id > 3',
@@ -275,7 +275,7 @@ test('names become short and always the same', async () => {
   expect(result.case.plan.sessions).toEqual([{ name: 'a', node: 'any' }])
 })
 
-test('a name that has to stay does, and the others change', async () => {
+test('keeps a name that the failure needs and renames the others', async () => {
   const texts = ['CREATE TABLE old_one (old_column INTEGER)', 'SELECT old_column FROM old_one']
   const result = await reducedWhile(texts, (plan) => {
     const [create = '', select = ''] = sqls(plan)
@@ -284,7 +284,7 @@ test('a name that has to stay does, and the others change', async () => {
   expect(sqls(result.case.plan)[0]).toBe('CREATE TABLE old_one (c INTEGER)')
 })
 
-test('ways of sending one statement change together', async () => {
+test('edits all protocol modes of one statement together', async () => {
   const params = [
     { type: 'INTEGER', text: '17' },
     { type: 'VARCHAR', text: 'x' },
@@ -304,7 +304,7 @@ test('ways of sending one statement change together', async () => {
   expect(sqls(result.case.plan)).toEqual(Array.from({ length: 3 }, () => 'SELECT + 0'))
 })
 
-test('placeholders and texts that the grammar does not take survive', async () => {
+test('handles placeholders and statements that do not parse', async () => {
   const texts = [
     'CREATE SCHEMA ${schema:extra}',
     "CREATE TABLE ${schema:extra}.table_one (column_one INTEGER, column_two VARCHAR DEFAULT 'x')",
@@ -329,7 +329,7 @@ test('placeholders and texts that the grammar does not take survive', async () =
   `)
 })
 
-test('of a text that the grammar does not accept, the words stay that matter', async () => {
+test('reduces a statement that does not parse to the tokens that matter', async () => {
   const texts = ["SELECT a, f(b, 'long text', 345) FRM t WHERE x > 1 ORDER BY a, b"]
   const shows = (plan: Plan) => /^SELECT.*f\(.*\) FRM/.test(sqls(plan)[0] ?? '')
   const result = await reducedWhile(texts, shows)
