@@ -43,8 +43,9 @@ async function startCluster(standbys = 0) {
   })
   const last = endpoints.at(-1) as ConnectionSettings
   const [pid] = (await query(last, "SELECT pg_read_file('postmaster.pid')")).split('\n')
-  // A backend may end between pgrep and kill.
-  const signal = (name: string) => `kill -${name} ${pid}; kill -${name} $(pgrep -P ${pid}); true`
+  // A backend may end between pgrep and kill. That error must not become part of the command's output.
+  const signal = (name: string) =>
+    `kill -${name} ${pid}; kill -${name} $(pgrep -P ${pid}) 2>/dev/null; true`
   onTestFinished(async () => {
     execSync(signal('CONT'), { stdio: 'ignore' })
     await stop()

@@ -358,14 +358,14 @@ test.skipIf(!wireTrace)(
   titleOf('a recorded PostgreSQL session replays: nothing fails that did not', wireTrace),
   async () => {
     const trace = convertTrace(wireTrace ?? '', 'wire')
-    expect(trace.skipped.map(({ reason, count }) => `${count} ${reason}`)).toMatchInlineSnapshot(`
-      [
-        "247 gives a connection back to its pool",
-        "178 asks PostgreSQL about itself",
-        "89 uses PostgreSQL’s row addresses (ctid)",
-        "13 copies rows or files that are not in the recording",
-      ]
-    `)
+    // A text counts as a skipped statement only if no part of it runs. Its other parts are clauses.
+    expect(trace.skipped.map(({ count, unit, reason }) => [count, unit, reason])).toEqual([
+      [247, 'statement', 'gives a connection back to its pool'],
+      [163, 'statement', 'asks PostgreSQL about itself'],
+      [89, 'statement', 'uses PostgreSQL’s row addresses (ctid)'],
+      [15, 'clause', 'asks PostgreSQL about itself'],
+      [13, 'statement', 'copies rows or files that are not in the recording'],
+    ])
     expect(unexplained(trace, await replay(trace))).toEqual([])
   },
   PATIENCE_MS,
