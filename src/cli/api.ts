@@ -8,22 +8,22 @@ export function defineConfig(config: ConfigFile): ConfigFile {
   return config
 }
 
-/** What a campaign and a replay have in common. A target is named as on the command line. */
+/** Options shared by campaigns and replays. Targets use the same syntax as on the command line. */
 export interface SidesOptions {
   readonly reference?: string
   readonly subject?: string
   readonly profile?: string
-  /** A config file; without it the one that the command line would read. */
+  /** Path of a config file. Defaults to the file that the command line would read. */
   readonly config?: string
-  /** The names of the oracles that judge; without them all do. */
+  /** Names of the oracles to use. Defaults to all of them. */
   readonly oracles?: readonly string[]
-  /** The folder below which reports are written. */
+  /** The folder in which reports are written. */
   readonly out?: string
   /** Whether to print what the command line prints. */
   readonly isPrinted?: boolean
 }
 
-/** A search, as `goldeneye run` has it. Without cases and duration it takes a minute. */
+/** Options of `goldeneye run`. Without `cases` or `durationMs`, a campaign runs for one minute. */
 export interface CampaignOptions extends SidesOptions {
   readonly workloads?: readonly string[]
   readonly seed?: bigint | number
@@ -32,14 +32,14 @@ export interface CampaignOptions extends SidesOptions {
   readonly maxFindings?: number
 }
 
-/** A difference that was confirmed and made smaller. */
+/** A mismatch that was confirmed and reduced. */
 export interface RunFinding
   extends Pick<FindingSummary, 'id' | 'status' | 'oracle' | 'workload' | 'index'> {
   readonly summary: string
-  /** What the two sides answered. */
+  /** The reference's result; `subject` holds the subject's. */
   readonly reference: string
   readonly subject: string
-  /** The smallest case that shows it, as the text of a case file. */
+  /** The reduced case that reproduces the finding, in the case file format. */
   readonly case: string
 }
 
@@ -53,7 +53,7 @@ export interface RunResult {
   readonly folder: string
 }
 
-/** Runs a campaign. Throws UsageError for options that cannot be used, and TargetLost. */
+/** Runs a campaign. Throws UsageError for invalid options and TargetLost if a target becomes unreachable. */
 export async function runCampaign(options: CampaignOptions = {}): Promise<RunResult> {
   const { workloads, seed, cases, durationMs, maxFindings } = options
   const { run } = await import('./commands/run/run.js')

@@ -13,7 +13,10 @@ export function isFindingId(word: string): boolean {
   return FINDING_ID.test(word)
 }
 
-/** The files that a user's words stand for: files, folders, ids of findings, blobs. Throws UsageError where there is no case. */
+/**
+ * Resolves arguments (files, folders, finding ids, blobs) to case files. Throws UsageError if one
+ * has no case.
+ */
 export function caseFiles(names: readonly string[], reports: string): readonly string[] {
   return names.flatMap((name) => {
     if (isFindingId(name)) return [caseOfFinding(name, reports)]
@@ -22,7 +25,10 @@ export function caseFiles(names: readonly string[], reports: string): readonly s
   })
 }
 
-/** Like caseFiles, but searches folders and zip archives for every format, and also returns the skipped files. */
+/**
+ * Like resolveCaseFiles, but searches folders and zip archives for every format, and also returns
+ * the skipped files.
+ */
 export async function findInputs(names: readonly string[], reports: string) {
   const found: (readonly FolderEntry[])[] = []
   for (const name of names) {
@@ -52,7 +58,10 @@ function noCase(folder: string, skipped: readonly FolderEntry[] = []): UsageErro
   )
 }
 
-/** Whether a word can be nothing but a folder: it has no extension, and is no finding, no blob and not standard input. */
+/**
+ * Whether an argument can only be a folder: it ends in a slash, or has no extension and is not a
+ * finding id, a blob or `-`.
+ */
 export function looksLikeFolder(name: string): boolean {
   return /[/\\]$/.test(name) || (extname(name) === '' && /^(?!-$|GE-)[^:]+$/.test(name))
 }
@@ -70,13 +79,13 @@ function noFolder(name: string): UsageError {
   )
 }
 
-/** Its case in each run that has it, the newest first: the names of runs sort by time. */
+/** The finding's case file from each run that has it, newest first. Run folder names sort by time. */
 export function casesOfFinding(id: string, reports: string): readonly string[] {
   const runs = isFolder(reports) ? readdirSync(reports).sort().reverse() : []
   return runs.map((run) => join(reports, run, 'findings', id, 'case.sql')).filter(existsSync)
 }
 
-/** From the newest run that has it. Throws UsageError. */
+/** The finding's case file from the newest run that has it. Throws UsageError. */
 export function caseOfFinding(id: string, reports: string): string {
   const [file] = casesOfFinding(id, reports)
   if (file !== undefined) return file
@@ -103,7 +112,7 @@ export function anyCasesIn(folder: string): readonly string[] {
     .map((file) => join(folder, file))
 }
 
-/** Takes the file, and the line if there is one, off the beginning of the message. */
+/** Splits a `file:line: message` error into the line number and a reason that includes the hint. */
 export function brokenFile(file: string, { message, hint }: UsageError) {
   const rest = message.startsWith(`${file}:`) ? message.slice(file.length + 1) : message
   const [, line, text = rest] = /^(?:(\d+): *)?(.*)$/s.exec(rest) ?? []

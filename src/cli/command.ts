@@ -33,13 +33,16 @@ export async function command(argv: readonly string[]): Promise<void> {
   }
 }
 
-/** The command that these arguments begin with, as it is typed: `goldeneye corpus add`. */
+/** The full name of the subcommand that the arguments start with, such as `goldeneye corpus add`. */
 function nameIn(top: Command, [word, ...others]: readonly string[]): string {
   const inner = top.commands.find((command) => command.name() === word)
   return inner ? `${top.name()} ${nameIn(inner, others)}` : top.name()
 }
 
-/** A closed pipe, as in `goldeneye run | head`, is no error: the command goes on, so that it leaves nothing on an endpoint. */
+/**
+ * Ignores a closed pipe, as in `goldeneye run | head`, so that the command continues and cleans up
+ * the endpoint.
+ */
 function guardOutput(): void {
   for (const stream of [process.stdout, process.stderr]) {
     guard(stream)
@@ -54,7 +57,10 @@ function endByBug(error: Error): never {
   process.exit(explain(error, (text) => process.stderr.write(text)))
 }
 
-/** Node has nothing left to do, and would end without a word. */
+/**
+ * Called if the event loop empties while the command is still pending. Node would otherwise exit
+ * silently.
+ */
 function endStuck(): never {
   return endByBug(new Error('the command waits for something that cannot come any more'))
 }
@@ -64,7 +70,7 @@ async function main(top: Command, argv: readonly string[]): Promise<number> {
   addVerbs(top, (code) => {
     exitCode = code
   })
-  // A config file that is a program is imported before the command reads its settings.
+  // Import an executable config file before the command reads its settings.
   top.hook('preAction', async (_, command) => {
     const isRead = command.options.some(({ long }) => long === '--config')
     if (!isRead && command.name() !== 'list') return
@@ -87,13 +93,16 @@ function program(): Command {
       )
       .version(version())
       .exitOverride()
-      // Errors are thrown, so that explain() prints them like all others.
+      // Throw errors instead of printing them, so that all errors are formatted the same way.
       .configureOutput({ outputError: () => undefined })
       .addHelpText('after', EXAMPLES)
   )
 }
 
-/** Adds the command that was meant by somebody who names a workload or an endpoint in place of one. */
+/**
+ * If the unknown command is a workload name or a URL, returns an error that suggests the matching
+ * `run` command.
+ */
 export async function meantRun(error: unknown, [word = '']: readonly string[]): Promise<unknown> {
   if (!(error instanceof CommanderError) || error.code !== 'commander.unknownCommand') return error
   const message = error.message.replace(/^error: /, '').replace(/\s*\(Did you mean.*$/s, '')

@@ -1,17 +1,17 @@
 import { createInterface } from 'node:readline'
 
-/** Writes to a person and reads the answers line by line. Whoever opens it has to close it. */
+/** Prompts the user and reads the replies line by line. The caller must close it. */
 export class Dialogue {
   private readonly input: ReturnType<typeof createInterface>
   private readonly lines: AsyncIterator<string>
 
-  /** Aborting `signal` ends it, as the end of the input does. */
+  /** Aborting `signal` has the same effect as the end of the input. */
   constructor(
     input: NodeJS.ReadableStream,
     private readonly output: { write(text: string): unknown },
     signal: AbortSignal,
   ) {
-    // Not as a terminal: readline would catch Ctrl-C, and the process would get no SIGINT.
+    // In terminal mode, readline would catch Ctrl-C and the process would get no SIGINT.
     this.input = createInterface({ input, terminal: false })
     this.lines = this.input[Symbol.asyncIterator]()
     signal.addEventListener('abort', () => this.close(), { once: true })

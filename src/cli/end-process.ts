@@ -1,4 +1,4 @@
-/** Ends this process when its readers have taken all that was printed, and with it whatever is still open. */
+/** Flushes stdout and stderr, then exits, even if handles are still open. */
 export async function endProcess(): Promise<never> {
   for (const stream of [process.stdout, process.stderr]) await taken(stream)
   return process.exit()

@@ -14,20 +14,26 @@ export const EXIT = {
   terminated: 143,
 } as const
 
-/** A command has stopped and cleaned up after Ctrl-C or SIGTERM. The user was told so when the signal came. */
+/**
+ * A command stopped and cleaned up after Ctrl-C or SIGTERM. A message was already printed when the
+ * signal arrived.
+ */
 export class StoppedBySignal extends Error {
   constructor(readonly exitCode: number) {
     super('stopped by a signal')
   }
 }
 
-/** Prints what went wrong in one sentence, and what to do next. Gives the exit code. `command`: such as `goldeneye run`. */
+/**
+ * Prints the error in one sentence with a next step, and returns the exit code. `command` is a name
+ * such as `goldeneye run`.
+ */
 export function explain(
   error: unknown,
   print: (text: string) => void,
   command = 'goldeneye',
 ): number {
-  // A message may repeat a URL that stood in the wrong place of the command line, so secrets in it are redacted.
+  // A message may echo a misplaced URL argument, so redact its secrets.
   const mask = createMasker([process.env.PGPASSWORD ?? ''])
   const write = (text: string) => print(mask(text))
   if (error instanceof CommanderError && error.exitCode === 0) return EXIT.agree // --help or --version.
@@ -61,14 +67,17 @@ function twoLines(message: string, hint: string): string {
   return `goldeneye: ${sentence}\n  next: ${withoutStop(hint)}\n`
 }
 
-/** Removes the full stop that some messages end with; `...` stays. */
+/** Removes a trailing period, but not an ellipsis. */
 function withoutStop(text: string): string {
   return text.replace(/(?<!\.)\.$/, '')
 }
 
 const SUGGESTION = /\s*\(Did you mean (?:one of )?(.+?)\?\)\s*$/s
 
-/** An error of commander, such as `error: unknown option '--sed'\n(Did you mean --seed?)`, in our form. */
+/**
+ * Converts a commander error, such as `error: unknown option '--sed'\n(Did you mean --seed?)`, to a
+ * UsageError.
+ */
 function mistakeOf({ message, code }: CommanderError, command: string): UsageError {
   if (code === 'commander.help')
     return new UsageError(

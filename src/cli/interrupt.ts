@@ -5,7 +5,10 @@ import type { StopReason } from '../report/conclusion.js'
 import { EXIT, StoppedBySignal } from './exit.js'
 import { noteLine } from './output/lines.js'
 
-/** The first Ctrl-C or SIGTERM asks to stop, so that everything is written; the second ends the process at once. */
+/**
+ * The first Ctrl-C or SIGTERM requests a graceful stop, so that reports are written. The second
+ * exits immediately.
+ */
 export class Interrupt {
   private readonly controller = new AbortController()
   exitCode: number | undefined
@@ -15,7 +18,7 @@ export class Interrupt {
 
   /** `how` tells the user what the first signal does. */
   constructor(private readonly how = 'stopping after the cases that are running') {
-    // Every running statement listens to it, and clients at once have hundreds.
+    // Every running statement listens to the signal, and concurrent clients can run hundreds.
     setMaxListeners(0, this.signal)
     process.on('SIGINT', this.onInterrupt)
     process.on('SIGTERM', this.onTerminate)
@@ -31,7 +34,7 @@ export class Interrupt {
     return { kind: 'interrupted', signal }
   }
 
-  /** Waits for the first signal, at most for `ms`. */
+  /** Waits for the first signal, for at most `ms` milliseconds. */
   async wait(ms?: number): Promise<void> {
     if (ms !== undefined) await pause(ms, undefined, { signal: this.signal }).catch(() => undefined)
     else if (!this.signal.aborted) await once(this.signal, 'abort')
@@ -51,7 +54,10 @@ export class Interrupt {
   }
 }
 
-/** Runs `work` with a signal that Ctrl-C and SIGTERM abort. In that case it waits until `work` has cleaned up, and throws StoppedBySignal. */
+/**
+ * Runs `work` with a signal that Ctrl-C and SIGTERM abort. If it is aborted, waits for `work` to
+ * clean up, then throws StoppedBySignal.
+ */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const interrupt = new Interrupt()
   const { signal } = interrupt

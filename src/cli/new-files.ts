@@ -8,7 +8,10 @@ export interface NewFile {
   readonly flag: string
 }
 
-/** Call it before the work, so that nobody waits for a refusal. `isForced` is undefined for a command without --force. */
+/**
+ * Throws UsageError if a file exists or its folder does not. Call it first, to fail early.
+ * `isForced` is undefined for a command without --force.
+ */
 export function refuseToOverwrite(files: readonly NewFile[], isForced?: boolean): void {
   for (const { path, flag } of files) {
     refuseWithoutFolder(path, flag)
@@ -29,7 +32,10 @@ function refuseWithoutFolder(path: string, flag: string): void {
   )
 }
 
-/** The path itself, or the first of `small-2.case.sql`, `small-3.case.sql`, ... that is not there yet. */
+/**
+ * Returns the path if it is unused, and otherwise the first unused one of `small-2.case.sql`,
+ * `small-3.case.sql`, ...
+ */
 export function freeName(path: string): string {
   const [, stem, extension] = /^(.[^.]*)(.*)$/s.exec(basename(path)) ?? []
   for (let number = 1; ; number += 1) {

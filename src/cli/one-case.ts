@@ -27,14 +27,20 @@ export function findingRecord(file: string) {
   return finding && { finding, run }
 }
 
-/** What is read of `mismatch.json`. It lies beside the case of a finding, even where its folder was copied without the run. */
+/**
+ * The fields that are read from `mismatch.json`. That file is next to a finding's case, even if the
+ * folder was copied without its run.
+ */
 const mismatchFile = z.object({
   status: z.string(),
   mismatch: z.object({ mismatch: z.string(), stepIndex: z.number().optional() }),
   steps: z.array(z.object({ text: z.string(), reference: z.string() })),
 })
 
-/** Undefined for a case that is no finding. Throws UsageError for a finding that was seen only once. */
+/**
+ * Reads a finding's `mismatch.json`. Returns undefined if the case is not a finding. Throws
+ * UsageError if the finding is unconfirmed.
+ */
 export function confirmedMismatch(file: string): z.output<typeof mismatchFile> | undefined {
   const beside = join(dirname(file), 'mismatch.json')
   if (!existsSync(file) || !existsSync(beside)) return undefined
@@ -59,7 +65,10 @@ function readMismatch(file: string): z.output<typeof mismatchFile> {
 
 const manifest = z.object({ targetFlags: z.array(z.string()).default([]) })
 
-/** Adds the targets of the run that had these findings, unless the user names some: on others they may not show. */
+/**
+ * Defaults the targets to those of the run that reported these findings, because they may not
+ * reproduce elsewhere.
+ */
 export function onTargetsOf<T extends TargetFlags>(files: readonly string[], flags: T): T {
   const isNamed = [flags.subject, flags.reference, process.env.GOLDENEYE_SUBJECT].some(Boolean)
   if (isNamed) return flags
@@ -86,21 +95,24 @@ function flagsOfRun(file: string): TargetFlags | undefined {
   return read.success ? flagsOfTargets(read.data.targetFlags) : undefined
 }
 
-/** The flags that a run has written down, such as `--subject lab`. */
+/** Parses the target flags that a run recorded, such as `--subject lab`. */
 export function flagsOfTargets(words: readonly string[]): TargetFlags {
-  // `--subject-files` is `subjectFiles` in the program.
+  // Convert to camel case: `--subject-files` becomes `subjectFiles`.
   const named = (typed: string) =>
     typed.slice(2).replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase())
   const flags = words.flatMap((word, at) => (at % 2 === 0 ? [[named(word), words[at + 1]]] : []))
   return Object.fromEntries(flags)
 }
 
-/** The case that a word stands for, with other values where --anonymise asks for them. Opens nothing. Throws UsageError. */
+/**
+ * Loads the case that an argument names, anonymized if --anonymise is given. Opens no target.
+ * Throws UsageError.
+ */
 export async function oneCase(word: string, asked: GivenFlags) {
   checkAnonymise(asked.anonymise)
   const isMigrations = isFolder(word) && (await findMigrations(word, listFiles(word) ?? []))
   const file = isMigrations ? word : oneFile(word, reportsFolder(asked))
-  // The sides are those of the run that has found it, unless the user names others.
+  // Use the targets of the run that found it, unless the user names others.
   const flags = onTargetsOf([file], asked)
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ timeout: flags.timeout, seed: '0' }, config)
@@ -109,7 +121,10 @@ export async function oneCase(word: string, asked: GivenFlags) {
   return { file, name: caseName(file), loaded: other, flags, specs, timeoutMs }
 }
 
-/** The file of the one case that a word stands for. Throws UsageError for a folder that does not hold exactly one. */
+/**
+ * Resolves an argument to a single case file. Throws UsageError for a folder that does not contain
+ * exactly one case.
+ */
 export function oneFile(word: string, reports: string): string {
   const [file, ...others] = isFolder(word) ? anyCasesIn(word) : caseFiles([word], reports)
   if (file !== undefined && others.length === 0) return file

@@ -68,7 +68,7 @@ export const WORKLOADS: readonly Workload[] = [
   largeWrites,
   attachStormConcurrent,
 ]
-/** A finding is named after the first oracle that sees it, so the most specific one comes first. */
+/** A finding is attributed to the first oracle that detects it, so more specific oracles come first. */
 export const ORACLES: readonly Oracle[] = [
   serverLog,
   noOutage,
@@ -98,7 +98,7 @@ export const ORACLES: readonly Oracle[] = [
 
 export const PROGRAMS: ClientPrograms = programsOf(WORKLOADS)
 
-/** The workloads of goldeneye and of the user's config file. Throws UsageError where two have the same name. */
+/** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */
 export function allWorkloads(): readonly Workload[] {
   return together(WORKLOADS, additions().workloads, 'workload')
 }
@@ -127,7 +127,10 @@ function together<T extends { readonly name: string }>(
   throw new UsageError(`there are two ${noun}s with the name "${twice.name}"`, 'rename yours')
 }
 
-/** The items with these names, in the order of `all`; without names, all of them. Throws UsageError. */
+/**
+ * Selects the named items in the order of `all`, or all items if `names` is empty. Throws
+ * UsageError for an unknown name.
+ */
 export function pick<T extends { readonly name: string }>(
   all: readonly T[],
   names: readonly string[],

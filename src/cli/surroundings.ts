@@ -9,19 +9,22 @@ import { packageFolder } from '../targets/processes/package-folder.js'
 export const clock = {
   nowMs: (): number => Date.now(),
   nowNs: (): bigint => process.hrtime.bigint(),
-  /** A clock in microseconds since 1970 that never goes back. */
+  /** Creates a monotonic clock that returns microseconds since the Unix epoch. */
   microseconds: (): (() => number) => {
     const [startMs, startNs] = [clock.nowMs(), clock.nowNs()]
     return () => startMs * 1000 + Number((clock.nowNs() - startNs) / 1000n)
   },
 }
 
-/** The part that identifies this process in the names that it makes on endpoints. */
+/** Identifies this process in the names of the objects that it creates on endpoints. */
 export const THIS_RUN = randomBytes(3).toString('hex')
 
 let count = 0
 
-/** Example: `goldeneye_htkxx_3fa9b2_c1`. It has its own time and not that of the run, so that an old name is an abandoned one. */
+/**
+ * Creates a scope such as `goldeneye_htkxx_3fa9b2_c1`. The name holds its own creation time, not
+ * the run's, so an old name means an abandoned scope.
+ */
 export function nextScope(): Scope {
   count += 1
   return { schema: scopeName({ madeMs: clock.nowMs(), run: THIS_RUN, count }) }

@@ -1,11 +1,14 @@
-/** Faults by which a statement gets an answer that was right earlier. */
+/** Diagnoses of stale results: a statement returns a result that was correct earlier. */
 export const STALE = {
   node: 'a node gives stale reads',
   repeated: 'a prepared statement repeats its first answer',
   overwritten: "sessions overwrite each other's prepared statements",
 } as const
 
-/** Faults that look different in every statement. Known differences and ids hold these words, so they must not change. */
+/**
+ * Bugs whose symptom varies with the statement. Known differences and finding ids contain these
+ * strings, so they must not change.
+ */
 export const DIAGNOSES = {
   ...STALE,
   sharedConnection: 'all sessions share one connection',
@@ -25,11 +28,12 @@ export const DIAGNOSES = {
   binaryParameter: 'a binary parameter is read as another value',
 } as const
 
-/** Headlines use these words in place of the stored ones, which claim more than goldeneye has tested. */
+/** Headline replacements for stored diagnoses that claim more than goldeneye has tested. */
 const IN_HEADLINE: Readonly<Record<string, string>> = {
-  // A pool that lends a connection for each statement answers the same question in the same way.
+  // A pool that assigns a connection per statement gives the same result in this experiment.
   [DIAGNOSES.sharedConnection]: 'sessions have no connection of their own',
-  // goldeneye closes a session as drivers do. A socket that breaks may be handled elsewhere.
+  // goldeneye closes sessions with Terminate, like drivers do. The server may handle a broken
+  // socket differently.
   [DIAGNOSES.commitsAtEnd]: 'an open transaction is committed when its client sends Terminate',
 }
 
@@ -51,7 +55,10 @@ export function parseNoEffect(
 
 const NO_EFFECT = /^(?:an earlier|a second) [A-Z ]+ has no effect$/
 
-/** The fault that a diagnosis names, in the same words for all its forms. Undefined for one that only describes a symptom. */
+/**
+ * Normalizes a diagnosis to its root cause, so that variants compare equal. Returns undefined if it
+ * only describes a symptom.
+ */
 export function causeOf(diagnosis = ''): string | undefined {
   const text = diagnosis
     .replace('START TRANSACTION', 'BEGIN')
@@ -59,7 +66,10 @@ export function causeOf(diagnosis = ''): string | undefined {
   return NO_EFFECT.test(text) ? text : Object.values(DIAGNOSES).find((one) => one === text)
 }
 
-/** Many other faults give the same answer to the small question of such a finding, so only its diagnosis identifies it. */
+/**
+ * Returns the diagnosis if it is in STALE. Many other bugs fail the same smoke check, so only the
+ * diagnosis identifies such a finding.
+ */
 export function staleCause(diagnosis: string | undefined): string | undefined {
   return Object.values(STALE).find((one) => one === diagnosis)
 }

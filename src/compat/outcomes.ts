@@ -63,7 +63,7 @@ export function decodeViolation(what: string): DecodedViolation {
   return { code, messageType: /type '(.)'/.exec(what)?.[1] }
 }
 
-/** How the stored detail of a failed connection attempt begins if no process listens. */
+/** Prefixes of the stored detail of a connection attempt that failed because no process was listening. */
 export const NOT_LISTENING = { port: 'Nothing listens on', socket: 'There is no socket' } as const
 
 export function isNotListening(detail: string): boolean {

@@ -35,11 +35,11 @@ import type { GivenFlags } from './flags.js'
 interface Leftover {
   readonly kind: LeftoverObject['kind'] | 'folder'
   readonly name: string
-  /** Gives the reason where it could not be removed. */
+  /** Returns the reason if the removal fails. */
   readonly remove: () => Promise<string | undefined>
 }
 
-/** `goldeneye clean`: removes what killed runs have left on an endpoint. Gives the exit code. */
+/** `goldeneye clean`: removes objects that killed runs left on an endpoint. Returns the exit code. */
 export async function clean(flags: GivenFlags): Promise<number> {
   const { olderThan, dryRun = false } = flags
   const rules: CleaningRules = {
@@ -47,7 +47,7 @@ export async function clean(flags: GivenFlags): Promise<number> {
     olderThanMs: olderThan === undefined ? undefined : parseDuration(olderThan, '--older-than'),
     runNamed,
   }
-  // This comes first, because a paused node does not answer.
+  // Print the repair commands first, because connecting to a paused node would hang.
   printUnrepairedFaults(flags)
   return cleanEndpoint(flags, { rules, isDry: dryRun, print: printLine })
 }
@@ -120,7 +120,10 @@ async function cleanEndpoint(
 
 type CleanedSpec = Extract<TargetSpec, { kind: 'pg' | 'quack' }>
 
-/** Only a server of others can hold something that a run left: other targets end with their run. Throws UsageError. */
+/**
+ * Only an external server can hold leftovers: all other targets are discarded after their run.
+ * Throws UsageError.
+ */
 function endpointNamed(flags: GivenFlags): {
   readonly spec: CleanedSpec
 } & Pick<SideSpecs, 'passwords' | 'extensionDirectory'> {
@@ -137,14 +140,17 @@ function endpointNamed(flags: GivenFlags): {
   throw new UsageError(`${subject.name} is started for each run and goes with it`, next)
 }
 
-/** Before anything else, because such a transaction may refuse every statement, or take back what is removed in it. */
+/**
+ * Must run before the cleanup: an abandoned shared transaction could reject every statement or roll
+ * back the removals.
+ */
 async function endAbandoned(
   endpoint: ConnectionSettings,
   { isDry, say }: Pick<Removing, 'isDry' | 'say'>,
 ): Promise<void> {
   const kind = await abandonedTransaction(endpoint)
   if (kind === 'none') return
-  // One that has failed can only be rolled back, and before that nothing can be read either.
+  // A failed transaction blocks even reads and can only be rolled back, so a dry run ends it too.
   const isKept = isDry && kind === 'open'
   if (!isKept) await rollBackShared(endpoint)
   const verb = isKept ? 'would end' : 'ended  '
@@ -167,7 +173,7 @@ async function leftoversOn(
   return [...onEndpoint, ...(files === undefined ? [] : foldersIn(files))]
 }
 
-/** In the folder of --subject-files each scope has a folder with its name. */
+/** Each scope has its own subfolder in the --subject-files folder. */
 function foldersIn(files: string): readonly Leftover[] {
   const isOurs = (entry: Dirent) => entry.isDirectory() && entry.name.startsWith(OWN_PREFIX)
   const folders = readdirSync(files, { withFileTypes: true }).filter(isOurs)

@@ -39,7 +39,10 @@ function optionOf(typed: string, text: FlagText): Option {
 
 const FLAG = /^(?:--[\w-]|-[hV]$)/
 
-/** Refuses a flag where the value of another one should stand, as in `--extension-dir --quiet`, in all subcommands. */
+/**
+ * In all subcommands, rejects a flag that appears where a value is expected, as in `--extension-dir
+ * --quiet`.
+ */
 export function refuseFlagsAsValues(command: Command): void {
   for (const option of command.options) {
     if (option.required || option.optional) guard(option)

@@ -9,14 +9,23 @@ export type FlagText =
       readonly choices?: readonly string[]
       readonly usual?: string
       readonly isNeeded?: true
-      /** Flags that would have no effect beside it, by their names in GivenFlags. */
+      /**
+       * Flags that conflict with this one because they would have no effect, by their names in
+       * GivenFlags.
+       */
       readonly excludes?: readonly (keyof GivenFlags)[]
     }
 
-/** The flags of a command, as they are typed. A key that is none is the title of the group that follows. */
+/**
+ * A command's flags, keyed by their command-line syntax. A key without a leading `-` is the title
+ * of the next help group.
+ */
 export type Flags = Readonly<Record<string, FlagText>>
 
-/** The flags of all commands as commander gives them. verbs/ says which command has which, and what they mean. */
+/**
+ * The flags of all commands, as parsed by commander. The files in verbs/ define and describe each
+ * command's flags.
+ */
 export interface GivenFlags extends TargetFlags, SearchFlags {
   readonly against?: string
   readonly anonymise?: string
@@ -26,7 +35,7 @@ export interface GivenFlags extends TargetFlags, SearchFlags {
   readonly check?: boolean
   readonly compare?: string
   readonly delete?: boolean
-  /** No value reaches the record: cases have other values, answers are digests. */
+  /** Keeps data values out of the run's record: cases are anonymized and results are stored as digests. */
   readonly digest?: boolean
   readonly directory?: string
   readonly disk?: string
@@ -46,7 +55,7 @@ export interface GivenFlags extends TargetFlags, SearchFlags {
   readonly index?: string
   readonly issue?: string
   readonly journal?: string
-  /** A file for a probe; other commands only say whether they print JSON. */
+  /** For probes, the path of the JSON file to write. For other commands, whether to print JSON. */
   readonly json?: boolean | string
   readonly keep?: boolean
   readonly key?: string
@@ -63,18 +72,18 @@ export interface GivenFlags extends TargetFlags, SearchFlags {
   readonly nodes?: string
   readonly olderThan?: string
   readonly oracle?: readonly string[]
-  /** Of programs: called with the folder of the run. */
+  /** API only: called with the run's folder. */
   readonly onFolder?: (folder: string) => void
   readonly output?: string
   readonly owner?: string
   readonly quiet?: boolean
-  /** Only statements that read are sent to the candidate. */
+  /** Sends only read statements to the candidate. */
   readonly reads?: boolean
   readonly reason?: string
   readonly reporter?: string
-  /** True for the last run. */
+  /** The run to resume, or true for the latest run. */
   readonly resume?: string | boolean
-  /** Of --resume: the run that goes on. */
+  /** Set by --resume: the run that is being resumed. */
   readonly resumed?: ResumedRun
   readonly runs?: string
   readonly sample?: string
@@ -176,7 +185,10 @@ export const ANONYMISE: Flags = {
     'other values of the same types and lengths: values (the default), or names too',
 }
 
-/** Gives the flag its default value, because it would take the next word of the command line for its value. */
+/**
+ * Expands a bare `--anonymise` to its default value. Commander would otherwise take the next
+ * argument as the value.
+ */
 export function withAnonymiseValue(argv: readonly string[]): readonly string[] {
   return argv.map((word) => (word === '--anonymise' ? '--anonymise=values' : word))
 }

@@ -18,7 +18,7 @@ import { noteLine, printLine } from '../output/lines.js'
 import { libraryFor } from '../sides/duckdb-side.js'
 import type { GivenFlags } from './flags.js'
 
-/** `goldeneye lab <action> [node]`: the lab that runs in the background until `lab down`. */
+/** `goldeneye lab <action> [node]`: controls a lab cluster that runs in the background until `lab down`. */
 export async function lab(
   action: string,
   node: string | undefined,

@@ -24,7 +24,10 @@ const LISTS: readonly Entry[] = [
   { name: 'invariants', summary: 'what holds in a sound DuckLake catalog' },
 ]
 
-/** `goldeneye list <what>`: names with a sentence each; without `what`, the lists that there are. */
+/**
+ * `goldeneye list <what>`: prints names with a one-line summary each. Without `what`, prints the
+ * available lists.
+ */
 export async function list(
   what: string | undefined,
   options: { readonly json?: boolean },
@@ -76,7 +79,10 @@ async function invariants(): Promise<readonly Entry[]> {
   })
 }
 
-/** What shows a mutant that most workloads do not, or not with their usual number of sessions. */
+/**
+ * By mutant area: how to trigger mutants that most workloads miss, at least with their default
+ * number of sessions.
+ */
 const LOADS: Readonly<Record<string, string>> = {
   session: 'shown by attach-storm --sessions 20',
   writes: 'shown by write-bursts --sessions 20',

@@ -11,7 +11,7 @@ import { commandFor, type NodeCommands } from '../../targets/postgres-protocol/c
 import type { SideEnvironment, TargetIncident } from '../sides/opened-side.js'
 import { noteLine } from './lines.js'
 
-/** Logs each fault before its command runs, and prints the repair commands for those that are left when the process ends. */
+/** Logs each fault before its command runs. On exit, prints the repair commands for unrepaired faults. */
 export class FaultJournal {
   private readonly states: FaultState[] = []
   /** Faults whose repair command has succeeded. */
@@ -59,7 +59,10 @@ export class FaultJournal {
       if (fault.node === node && findUndo(fault.action) === action) this.undone.add(fault)
   }
 
-  /** A node that answers is running, whoever started it. That does not prove that a firewall rule is gone. */
+  /**
+   * A node that responds is running, whoever started it. A response does not prove that a firewall
+   * rule was removed.
+   */
   private logRepaired(nodes: readonly string[]): void {
     for (const fault of listUnrepaired(this.states).filter(({ node }) => nodes.includes(node)))
       if (this.undone.has(fault) || findUndo(fault.action) === 'start')

@@ -1,19 +1,25 @@
 import { fstatSync } from 'node:fs'
 
-/** Control characters, and those that turn the direction of a text. A line feed is none of them. */
+/** Control characters and bidirectional text controls. Line feeds match, but are printed unchanged. */
 const CONTROL = /[\p{Cc}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu
 const ESCAPE = '\u001b\\['
-/** The colours of painter(), and what repaints a line or a block. */
+/**
+ * The escape sequences that goldeneye emits itself: painter()'s colors, and those that repaint a
+ * line or a block.
+ */
 const OWN_SEQUENCE = new RegExp(
   [`${ESCAPE}(?:1|2|22|33|34|35|39)m`, `${ESCAPE}\\d+A${ESCAPE}0J`, `\\r${ESCAPE}2K`].join('|'),
   'g',
 )
-/** What GitHub takes for a command in the log of a job: `::error` at the beginning of a line, `##[error]` anywhere. */
+/** GitHub Actions workflow commands: `::error` at the start of a line, or `##[error]` anywhere. */
 const COMMAND = /^(\s*):(?=:)|#(?=#\[)/gm
 
 export type OwnPart = 'colours' | 'commands'
 
-/** Makes a text harmless: no file name, value or message of a server can do anything to a terminal or to a job of GitHub. */
+/**
+ * Escapes text, so that a file name, value or server message cannot control a terminal or a GitHub
+ * Actions job.
+ */
 export function printable(text: string, own?: OwnPart): string {
   const shown = own === 'colours' ? printableExceptOwn(text) : text.replace(CONTROL, escaped)
   if (own === 'commands' || !process.env.GITHUB_ACTIONS) return shown
@@ -36,7 +42,7 @@ type Write = NodeJS.WriteStream['write']
 
 const unguarded = new WeakMap<NodeJS.WriteStream, Write>()
 
-/** From now on all that this process writes into the stream is printable. */
+/** Patches the stream so that every string written to it is escaped. */
 export function guard(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as Write
   unguarded.set(stream, write)
@@ -48,7 +54,10 @@ export function writeOwn(stream: NodeJS.WriteStream, text: string, own: OwnPart)
   writeAsItIs(stream, printable(text, own))
 }
 
-/** Writes a case to stdout exactly as it is, but printable on a terminal and in the log of a job. */
+/**
+ * Writes a case to stdout byte for byte, except on a terminal or in a GitHub Actions log, where it
+ * is escaped.
+ */
 export function writeCaseText(text: string): void {
   const { stdout, stderr } = process
   const isInLog = process.env.GITHUB_ACTIONS && !fstatSync(stdout.fd).isFile()

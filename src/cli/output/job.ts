@@ -4,7 +4,7 @@ import type { RunSummary } from '../../report/summary.js'
 import { summaryMarkdown } from '../../report/writers/markdown.js'
 import { writeOwn } from './guard.js'
 
-/** In a job of GitHub Actions: shows the findings on its page and beside the lines of files. */
+/** In GitHub Actions, publishes the findings as annotations and in the job summary. */
 export function tellJob(summary: RunSummary, folder: string): void {
   const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY } = process.env
   if (!GITHUB_ACTIONS) return

@@ -1,9 +1,9 @@
-/** A line of the result, on stdout. */
+/** Prints a line of the command's result to stdout. */
 export function printLine(text: string): void {
   process.stdout.write(`${text}\n`)
 }
 
-/** A line about the work, on stderr. */
+/** Prints a progress or diagnostic line to stderr. */
 export function noteLine(text: string): void {
   process.stderr.write(`${text}\n`)
 }

@@ -2,10 +2,10 @@ import type { ExecutionObserver } from '../../execute/execute.js'
 import { formatCount } from '../../report/numbers.js'
 import type { TrialSettings } from '../../trial/trial.js'
 
-/** A case with fewer statements is over before its progress would help anybody. */
+/** Cases with fewer statements finish too quickly for progress to be useful. */
 const SHOWN_FROM = 500
 
-/** Shows how far a long case is, such as `subject: 4 012 statements of clients`. */
+/** Shows the progress of long cases, such as `subject: 4 012 statements of clients`. */
 export function longCases(within: (text: string) => void): TrialSettings['watches'] {
   return { reference: watching('reference', within), subject: watching('subject', within) }
 }

@@ -4,12 +4,12 @@ import { clock } from '../surroundings.js'
 import { writeOwn } from './guard.js'
 import { noteLine } from './lines.js'
 
-/** How often progress is printed where a line cannot be repainted. */
+/** How often progress is printed if the line cannot be repainted. */
 const PROGRESS_EVERY_MS = 5000
 
 export type ProgressPrinter = (line: string, isLast: boolean) => void
 
-/** On a terminal, one line that is repainted; elsewhere a line now and then. Nothing if `isQuiet`. */
+/** Repaints one line on a terminal, and otherwise prints a line periodically. Prints nothing if `isQuiet`. */
 export function probeProgress(isQuiet: boolean): ProgressPrinter {
   if (isQuiet) return () => undefined
   const { live, columns } = terminalOf(process.stderr, process.env)

@@ -74,11 +74,11 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
   flags.onFolder?.(log.folder)
   const diary = openLog(log.folder, flags.logLevel ?? 'info', mask)
   const events: RunEvent[] = [...(resumed?.events ?? [])]
-  // Only this command can run several cases at a time.
+  // CPU use is measured only for `run`, the one command here that runs cases on several workers.
   const busy = facts.verb === 'run' ? busyMeter() : () => ({})
   let finished = false
   log.subscribe((event) => events.push(event))
-  // What thousands of statements became would hide what else the log file says.
+  // Skip the events that list thousands of statement results, which would flood the log file.
   log.subscribe((event) => {
     if (event.type !== 'clients-waited' && event.type !== 'faults-caused')
       diary.info(event, event.type)
@@ -89,7 +89,7 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
   const run = {
     run: basename(log.folder),
     name,
-    // Whether a slow answer is a hang depends on the time limit.
+    // Record the timeout, because it decides whether a slow response counts as a hang.
     targetFlags: [...targetFlags(flags, facts.config), ...flagWords({ timeout })],
     startedAt: new Date(log.startedAtMs).toISOString(),
     config: { ...facts.settings },
@@ -98,18 +98,18 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
     oracles: facts.oracles,
     budget: { ...facts.budget },
   }
-  // The log of a run that goes on has its beginning.
+  // A resumed run's log already has its `run-started` event.
   for (const event of firstEvents(run, facts.facts).slice(resumed ? 1 : 0)) log.append(event)
   const withholding = flags.digest ? new Redactor(randomBytes(KEY_BYTES)) : undefined
   const append = (event: EventBody) => log.append(withholding?.event(event) ?? event)
   return {
-    // What happens to a target while it is being closed does not belong to the run.
+    // Ignore events emitted while the targets close, after the run has finished.
     emit: (event) => void (finished || append(event)),
     withholding,
     within: (text) => screen?.within(text),
     folder: log.folder,
     finish: (ending) => {
-      if (finished) return EXIT.inconclusive // The first call could not write the reports, and has thrown the reason.
+      if (finished) return EXIT.inconclusive // The first call failed to write the reports and already threw.
       if (ending.kind === 'lost')
         append({ type: 'target-lost', target: ending.target, reason: ending.reason })
       const how: StopReason = ending.kind === 'lost' ? { kind: 'budget' } : ending
@@ -122,7 +122,7 @@ export function openRecord(flags: GivenFlags, facts: RunFacts): RunRecord {
   }
 }
 
-/** Writes and prints the reports of a run that has ended. Gives its exit code. */
+/** Writes and prints the reports of a finished run. Returns its exit code. */
 export function reportRun(folder: string, reporters: ReadonlySet<Reporter>): number {
   const files = FILE_REPORTERS.filter((reporter) => reporters.has(reporter))
   const summary = renderRun(folder, files)
@@ -138,7 +138,10 @@ function printSummary(summary: RunSummary, folder: string): void {
   tellJob(summary, shownPath(folder))
 }
 
-/** Gives the parts of the time since now that this process has computed and that the machine had to spare. */
+/**
+ * Starts measuring CPU use. The returned function gives this process's busy share and the machine's
+ * idle share since then.
+ */
 function busyMeter(): () => Pick<EventOf<'run-finished'>, 'busy' | 'idle'> {
   const [startedMs, before, coresBefore] = [clock.nowMs(), process.cpuUsage(), coreTimes()]
   return () => {
@@ -146,7 +149,7 @@ function busyMeter(): () => Pick<EventOf<'run-finished'>, 'busy' | 'idle'> {
     const busy = hundredths((user + system) / 1000 / Math.max(1, clock.nowMs() - startedMs))
     const cores = coreTimes()
     const allMs = cores.allMs - coresBefore.allMs
-    if (allMs <= 0) return { busy } // Some systems do not tell the times of their cores.
+    if (allMs <= 0) return { busy } // Some systems do not report per-core times.
     const idle = hundredths((cores.idleMs - coresBefore.idleMs) / allMs)
     return { busy, idle: Math.min(1, Math.max(0, idle)) }
   }
@@ -191,10 +194,13 @@ function openConsole(quiet: boolean) {
   }
 }
 
-/** The run's own log, `goldeneye.log` in its folder. It is for developers of goldeneye; the events are for everyone. */
+/**
+ * Opens `goldeneye.log` in the run's folder: a debug log for goldeneye's developers, unlike the
+ * event log.
+ */
 export function openLog(folder: string, level: string, mask: Masker): Logger {
   const destination = pino.destination({ dest: join(folder, 'goldeneye.log'), sync: true })
-  // A full disk is reported where the events and the reports are written.
+  // A full disk is already reported when the events and reports are written.
   destination.on('error', () => undefined)
   return pino({ level, base: null, hooks: { streamWrite: mask } }, destination)
 }

@@ -8,7 +8,10 @@ import { endpointsOf } from './pg-side.js'
 
 const PAUSE_MS = 500
 
-/** Waits until every endpoint by URL accepts a connection, as `--wait` says. Gives the time that it took. Throws UsageError. */
+/**
+ * Waits up to `--wait` for every external endpoint to accept a connection. Returns the milliseconds
+ * waited. Throws UsageError.
+ */
 export async function awaitEndpoints(
   specs: SideSpecs,
   over: AbortSignal | undefined,
@@ -16,7 +19,7 @@ export async function awaitEndpoints(
   const { waitMs, passwords } = specs
   const startedMs = performance.now()
   if (waitMs === undefined) return 0
-  const onSecret = () => undefined // Nothing is written before the sides are opened.
+  const onSecret = () => undefined // No log exists yet, so there is nothing to mask.
   const endpoints = [specs.reference, specs.subject, ...(specs.baseline ? [specs.baseline] : [])]
     .map(endpointOf)
     .flatMap((spec) => (spec.kind === 'pg' ? endpointsOf(spec, { passwords, onSecret }) : []))

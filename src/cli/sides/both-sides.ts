@@ -14,9 +14,9 @@ import { supportedOracles } from './supported.js'
 
 export interface BothSides {
   readonly opened: OpenedSides
-  /** Investigates a mismatch without making its case smaller. */
+  /** Settings for investigating a mismatch without reducing its case. */
   readonly investigation: Investigation
-  /** Repeats a case whose header asks for it. */
+  /** Runs a case, repeatedly if its header asks for that. */
   tryCase(whole: Case): Promise<Trial>
 }
 
@@ -24,13 +24,19 @@ export interface BothSidesOptions extends SideSpecs {
   readonly timeoutMs: number
   readonly isQuiet?: boolean
   readonly oracles?: readonly Oracle[]
-  /** After Ctrl-C the running case is finished, and the caller checks the signal. By default the case is cut off. */
+  /**
+   * Lets the running case finish after Ctrl-C; the caller must check the signal. By default the
+   * case is aborted.
+   */
   readonly stopsItself?: boolean
 }
 
 const CONFIRM = 2
 
-/** Closes the sides also after Ctrl-C, so that nothing stays on an endpoint. Then it throws StoppedBySignal. */
+/**
+ * Opens both sides, runs `work` and closes them. After Ctrl-C it still cleans up the endpoints,
+ * then throws StoppedBySignal.
+ */
 export function withBothSides<T>(
   options: BothSidesOptions,
   work: (both: BothSides) => Promise<T>,

@@ -3,7 +3,10 @@ import { isOfOthers, type TargetSpec } from '../../config/target-spec.js'
 import type { ContainmentRules } from '../../targets/containment/containment.js'
 import { FunctionCatalog } from '../../targets/containment/functions.js'
 
-/** What plans may do outside of their own schemas: the same on both sides, and less where others may use a server. */
+/**
+ * What plans may do outside their own schemas. The rules are the same on both sides, and stricter
+ * if either is an external server.
+ */
 export function containmentRules(specs: SideSpecs): ContainmentRules {
   const sides = [specs.reference, specs.subject].flatMap((spec) =>
     spec.kind === 'ducklake' && spec.catalog ? [spec, spec.catalog] : [spec],

@@ -17,7 +17,10 @@ const SINGLE = {
   order: { threads: '2', preserve_insertion_order: 'false' },
   threads: { threads: '4', scheduler_process_partial: 'true' },
   optimizers: { disabled_optimizers: ALL_OPTIMIZERS },
-  /** Makes DuckDB compute the same answer in other ways: other joins, aggregates, windows and index scans. */
+  /**
+   * Forces different execution paths for joins, aggregates, windows and index scans. Results must
+   * not change.
+   */
   paths: {
     nested_loop_join_threshold: '0',
     merge_join_threshold: '0',
@@ -76,14 +79,17 @@ export async function openDuckDBSide(
   }
 }
 
-/** DuckDB before 1.2 cannot be allowed the folder of a case alone, so it uses no files. */
+/** DuckDB before 1.2 cannot restrict file access to a case's folder, so its profile disables files. */
 function asFarAsFilesGo(version = ''): Profile {
   if ((compareVersions(version, '1.2') ?? 0) >= 0) return duckdb
   const capabilities = [...duckdb.capabilities].filter((name) => name !== 'attach-file')
   return { ...duckdb, capabilities: new Set(capabilities) }
 }
 
-/** The library that the target uses; undefined for the bundled one. Installs it where it is not there. Throws UsageError. */
+/**
+ * The path of the target's DuckDB library, installed first if needed. Returns undefined for the
+ * bundled one. Throws UsageError.
+ */
 export async function libraryFor(
   { version, library }: DuckDBSpec,
   { role, onIncident, untimed }: Pick<SideEnvironment, 'role' | 'onIncident' | 'untimed'>,
@@ -123,7 +129,7 @@ export function tellReplaced(
   onIncident({ kind: 'target-replaced', target, detail: 'a fresh process was started' })
 }
 
-/** The references on which a mismatch is run again, to check that the reference agrees with itself. */
+/** Reference variants on which a mismatch is rerun, to check that the reference agrees with itself. */
 const DOUBTERS: readonly (Pick<ReferenceVariant, 'what' | 'path'> & DuckDBSettings)[] = [
   {
     what: 'with two threads and insertion order not preserved',

@@ -42,10 +42,10 @@ async function started(
 }
 
 const LOOK_EVERY_MS = 300
-/** A node is restarted at most this often. After that the run goes on with the others. */
+/** A node is restarted at most this many times. After that, the run continues with the other nodes. */
 const RESTARTS_MAX = 3
 
-/** Watches the lab of a run: a node that died is reported and started again. Whoever makes it has to close it. */
+/** Monitors a run's lab, and reports and restarts nodes that die. The caller must close it. */
 export class LabKeeper {
   private readonly restarts = new Map<string, number>()
   private readonly timer: NodeJS.Timeout

@@ -8,7 +8,7 @@ import { findPostgres } from '../../targets/postgres-server/binaries.js'
 import type { TargetIncident } from './opened-side.js'
 import { openSides, type SidesCallbacks } from './sides.js'
 
-/** Whether all of these need the real DuckLake client. Both sides have to be one then. */
+/** Whether all these workloads need the real DuckLake client. If so, both sides must use it. */
 export function areForClients(workloads: readonly Workload[]): boolean {
   return workloads.every(({ requires }) => requires.includes('ducklake-client'))
 }
@@ -46,7 +46,10 @@ function inFrontOf(target: string): string {
 
 export type LakeRunSides = Awaited<ReturnType<typeof openSidesForRun>>
 
-/** Without the DuckLake client, it opens the databases that would hold the catalogs, so that the run can report the reason. */
+/**
+ * Opens the sides. If the DuckLake client is unavailable, opens the catalog databases instead, so
+ * that the run can report why.
+ */
 export async function openSidesForRun(
   specs: SideSpecs,
   onIncident: (incident: TargetIncident) => void,

@@ -12,7 +12,7 @@ import { ducklake } from '../../targets/profile/ducklake.js'
 import { libraryFor, tellReplaced, versionsFolder } from './duckdb-side.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
-/** Opens the real DuckLake client over its catalog. Throws LakeUnavailable. */
+/** Opens the catalog and the real DuckLake client that uses it. Throws LakeUnavailable. */
 export async function openLakeSide(
   spec: LakeSpec,
   around: SideEnvironment,
@@ -62,7 +62,7 @@ function catalogIn(opened: OpenedSide | undefined): LakeCatalog {
   const [first] = endpoints
   if (first === undefined)
     throw new UsageError('that target has no endpoint for a client', 'use one with a URL')
-  // Where followers are read-only, the client needs all endpoints to find the one that takes writes.
+  // If followers are read-only, the client needs all endpoints to find the writable one.
   const reached = profile.followers === 'read-only' ? endpoints : [first]
   return { kind: 'endpoint', target, endpoints: reached }
 }

@@ -20,12 +20,12 @@ export interface OpenedSide {
   readonly target: Target
   readonly profile: Profile
   readonly duckdb?: DuckDBWithin
-  /** Another target like this one, with processes and connections of its own to the same endpoints. */
+  /** Opens a second target for the same endpoints, with its own processes and connections. */
   readonly again: (name: string) => Promise<{ readonly target: Target }>
 }
 
 export interface SideEnvironment {
-  /** `own-version`: DuckDB by itself in the version of the subject. */
+  /** `own-version` is standalone DuckDB in the version that the subject runs. */
   readonly role: 'reference' | 'subject' | 'baseline' | 'own-version'
   readonly directory: string
   readonly secrets: SecretSource
@@ -36,20 +36,20 @@ export interface SideEnvironment {
   readonly skipsCancelProbe?: boolean
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory: string | undefined
-  /** Set for an endpoint that goldeneye has started: where it finds copies of the user's files. */
+  /** For an endpoint that goldeneye started: the folder with copies of the user's files. */
   readonly copies?: string
   readonly usage?: () => ProcessUsage | undefined
   readonly control?: PgTargetOptions['control']
-  /** The user's commands for the nodes of the endpoint. */
+  /** The user's fault injection commands for the endpoint's nodes. */
   readonly faults: NodeCommands | undefined
-  /** Called as soon as something is open, with the function that closes it. */
+  /** Registers a close function. Call it as soon as a resource is open. */
   readonly onOpened: (close: () => Promise<void>) => void
   readonly onIncident: (incident: TargetIncident) => void
   /** Reports something that the user must act on, even with --quiet. */
   readonly onWarning: (warning: string) => void
-  /** Does work for which the time of the run stands still, such as a download. */
+  /** Runs work, such as a download, with the run's time limit paused. */
   readonly untimed: <T>(work: () => Promise<T>) => Promise<T>
-  /** What to do about an endpoint besides recording its answers, for example when it stops answering. */
+  /** Settings and callbacks for endpoint trouble, such as an endpoint that stops responding. */
   readonly care?: Partial<EndpointCare>
   readonly onSecret: (secret: string) => void
 }

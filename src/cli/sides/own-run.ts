@@ -3,11 +3,14 @@ import { homeDirectory } from '../../files/home-directory.js'
 import { forgetRun, markRun, type RunState, runState } from '../../targets/processes/run-marks.js'
 import { clock, THIS_RUN } from '../surroundings.js'
 
-/** How many endpoints are open that outlive this process, and whether names of this run were left on one. */
+/** The number of open external endpoints, and whether this run left objects on any of them. */
 let endpoints = 0
 let hasLeftNames = false
 
-/** Notes on this machine that this run is alive, until the returned function is called. The note stays where names were left. */
+/**
+ * Writes a local marker that this run is alive, until the returned function is called. The marker
+ * stays if cleanup was incomplete.
+ */
 export function beginOnEndpoint(): (end: { readonly isClean: boolean }) => void {
   if (endpoints === 0) markRun(runsFolder(), THIS_RUN, clock.nowMs())
   endpoints += 1
@@ -22,7 +25,7 @@ export function runNamed(run: string): RunState {
   return runState(runsFolder(), run)
 }
 
-/** In the user's home and not in the working directory, because `clean` may be called in another one than `run`. */
+/** Under the user's home, because `clean` may run in a different working directory than `run`. */
 function runsFolder(): string {
   const state = process.env.XDG_STATE_HOME || join(homeDirectory(), '.local', 'state')
   return join(state, 'goldeneye', 'runs')

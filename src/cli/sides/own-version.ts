@@ -8,12 +8,12 @@ import type { SideEnvironment } from './opened-side.js'
 
 type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 
-/** The run must not wait long for a library that it can do without. */
+/** The library is optional, so the run must not wait long for its installation. */
 const INSTALL_MS_MAX = 30_000
 
 const RELEASE = /^\d+\.\d+\.\d+$/
 
-/** The version that goldeneye brings along, such as `1.5.6`. */
+/** The DuckDB version bundled with goldeneye, such as `1.5.6`. */
 export function bundledVersion(): string {
   return installedDuckDB().split('-')[0] ?? ''
 }
@@ -22,7 +22,10 @@ export type OwnVersion =
   | { readonly spec: DuckDBSpec; readonly missing?: undefined }
   | { readonly spec?: undefined; readonly missing: string }
 
-/** DuckDB in the version that an endpoint runs, if it can be had. Never throws, because a run can go on without it. */
+/**
+ * Finds or installs the DuckDB version that an endpoint runs. If it is unavailable, returns the
+ * reason, because the run can continue without it.
+ */
 export async function duckdbLike(
   { version }: DuckDBWithin,
   around: SideEnvironment,
@@ -40,7 +43,10 @@ export async function duckdbLike(
   }
 }
 
-/** An endpoint is judged by the DuckDB that it runs: else a difference between versions would be reported as its fault. */
+/**
+ * Selects the endpoint's own DuckDB version as the reference. Otherwise, version differences would
+ * be reported as endpoint bugs.
+ */
 export async function referenceLike(
   within: DuckDBWithin,
   named: DuckDBSpec,
@@ -59,7 +65,10 @@ export async function referenceLike(
   return named
 }
 
-/** Standalone DuckDB in the version of the endpoint, which tells a difference between versions from a fault of the endpoint. */
+/**
+ * A reference variant in the endpoint's DuckDB version, used to distinguish version differences
+ * from endpoint bugs.
+ */
 export function ownVersion(within: DuckDBWithin, around: SideEnvironment): ReferenceVariant {
   const name = 'own-version'
   const start = async () => {

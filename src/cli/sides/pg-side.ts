@@ -26,7 +26,7 @@ import { beginOnEndpoint } from './own-run.js'
 
 type PgSpec = Extract<TargetSpec, { kind: 'pg' }>
 
-/** Opens an endpoint that was running before and goes on afterwards. Throws UsageError where it cannot be used. */
+/** Opens an external endpoint, which outlives the run. Throws UsageError if it cannot be used. */
 export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<OpenedSide> {
   const { faults } = around
   const journal = faults && new FaultJournal(faults, around)
@@ -35,7 +35,7 @@ export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<Open
     const end = beginOnEndpoint()
     return ({ isClean }) => {
       end({ isClean })
-      // An endpoint may refuse to drop what a run has made, or accept no connection at its end.
+      // An endpoint may refuse to drop the run's objects, or stop accepting connections before cleanup.
       const command = `npx --no-install goldeneye clean --subject ${shellWord(spec.name)}`
       if (!isClean)
         sayOnce(
@@ -108,7 +108,10 @@ async function endpointsWithFault(
   return faulty.endpoints
 }
 
-/** A password of the config file wins over one of the URL, the environment or pgpass. */
+/**
+ * Resolves a URL to connection settings. A password in the config file overrides one in the URL,
+ * the environment or pgpass.
+ */
 export function endpointsOf(
   spec: PgSpec,
   around: Pick<SideEnvironment, 'passwords' | 'onSecret' | 'care'>,
@@ -136,13 +139,16 @@ export function endpointsOf(
 
 const said = new Set<string>()
 
-/** Prints a warning only once, although a URL is read more than once in a run. */
+/** Prints each warning only once, because a run parses the same URL several times. */
 function sayOnce(sentence: string): void {
   if (!said.has(sentence)) noteLine(sentence)
   said.add(sentence)
 }
 
-/** Each node of the lab has its own directory; any other endpoint needs a folder that both sides can read. */
+/**
+ * The folder for database files. Each lab node has its own; any other endpoint needs a folder that
+ * both sides can read.
+ */
 export function filesOf(spec: PgSpec): FilesDirectory | undefined {
   if (spec.profile === 'lab') return { kind: 'endpoint', directory: '.' }
   return spec.files === undefined ? undefined : { kind: 'shared', directory: resolve(spec.files) }
@@ -155,7 +161,7 @@ export function asFarAsFilesGo(profile: Profile, files: FilesDirectory | undefin
   return { ...profile, capabilities }
 }
 
-/** Undefined where the system has no name for the current user, as in some containers. */
+/** Undefined if the current user has no name, as in some containers. */
 function systemUser(): string | undefined {
   try {
     return userInfo().username

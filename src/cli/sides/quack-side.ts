@@ -14,7 +14,7 @@ import { beginOnEndpoint } from './own-run.js'
 
 const TOKEN = 'GOLDENEYE_QUACK_TOKEN'
 
-/** Opens a DuckDB server that was running before and goes on afterwards. Throws UsageError where it cannot be used. */
+/** Opens an external DuckDB server, which outlives the run. Throws UsageError if it cannot be used. */
 export async function openQuackSide(spec: QuackSpec, around: SideEnvironment): Promise<OpenedSide> {
   const { name: label } = spec
   const place = placeOf(spec, around)
@@ -51,7 +51,7 @@ export async function openQuackSide(spec: QuackSpec, around: SideEnvironment): P
 
 type Secrets = Pick<SideEnvironment, 'passwords' | 'onSecret'>
 
-/** Throws UsageError where nobody said the token. */
+/** Resolves the server's address, token and TLS mode. Throws UsageError if no token is configured. */
 function placeOf(spec: QuackSpec, { passwords, onSecret }: Secrets): QuackPlace {
   const { name } = spec
   const [address = '', sslMode] = spec.address.split(/\?sslmode=/i)
@@ -65,7 +65,10 @@ function placeOf(spec: QuackSpec, { passwords, onSecret }: Secrets): QuackPlace 
   return { address, token, usesTls: sslMode ? sslMode.toLowerCase() === 'require' : undefined }
 }
 
-/** What goldeneye has made on the server. Throws UsageError as `openQuackSide` does. */
+/**
+ * Connects in order to list and drop goldeneye's objects on the server. Throws UsageError like
+ * `openQuackSide`.
+ */
 export async function ownNamesOnQuack(
   spec: QuackSpec,
   given: Secrets & Pick<SideEnvironment, 'extensionDirectory'>,

@@ -6,8 +6,9 @@ import type { TargetIncident } from './opened-side.js'
 import { type OpenedSides, openSides } from './sides.js'
 
 /**
- * Opens the sides for a command that runs given cases. With `--restart`, a subject that a statement has ended is started again
- * before the next execution, and once more in the end, so that what the cases have made can be dropped.
+ * Opens the sides for a command that replays cases. With `--restart`, a crashed subject is
+ * restarted before the next execution, and again at the end so that the cases' objects can be
+ * dropped.
  */
 export async function openRestartedSides(
   specs: SideSpecs,
@@ -23,7 +24,7 @@ export async function openRestartedSides(
   return {
     ...opened,
     sides,
-    // A statement that ends the server would fail the cases of all other lanes.
+    // Use a single worker: a statement that crashes the server would fail the other workers' cases.
     lanes: async () => [sides],
     close: async () => {
       if (sides.subject.isSuspect && !sides.subject.gone) await restart('doubt')

@@ -6,18 +6,21 @@ import type { Trouble } from '../../targets/until-back.js'
 
 type Endpoint = Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>
 
-/** How long a server may take from the command to its first answer, unless it may stay away for longer. */
+/** How long a server may take to respond after the command. A larger `awayMsMax` overrides this. */
 const START_MS_MAX = 60_000
-/** A server that still listens gets this long to stop, unless the command ends before. */
+/** How long a server that is still listening gets to stop, unless the command exits sooner. */
 const STOP_MS = 2_000
 const KNOCK_TIMEOUT_MS = 2_000
 const PAUSE_MS = 100
 
-/** Runs the command of `--restart` when a server is down, or when it listens and serves nobody. */
+/** Runs the `--restart` command if a server is down, or if it is listening but unresponsive. */
 export class Restarter {
-  /** Whether the server has stayed unusable before. Then it is not waited for again. */
+  /** Whether the server has been stuck before. If so, the next failure restarts it without waiting. */
   private wasStuck = false
-  /** Whether the command has not brought it back in time. Then it is not run again while the server is down. */
+  /**
+   * Whether the command failed to bring the server back in time. If so, it is not rerun while the
+   * server stays down.
+   */
   private isInVain = false
 
   constructor(
@@ -43,7 +46,7 @@ export class Restarter {
     return true
   }
 
-  /** Returns when the server answers, when the command has failed, or when the time is over. */
+  /** Runs the command, and waits until the server responds, the command fails, or the timeout expires. */
   private async start(endpoint: Endpoint, stopMs = 0): Promise<void> {
     const state: { code?: number } = { code: 0 }
     const ended = startCommand(this.command).ended.then((code) => {

@@ -29,12 +29,12 @@ export interface OpenedSides {
   /** The same reference with the baseline in place of the subject. */
   readonly baseline?: Sides
   readonly endpoints?: OpenedSide['endpoints']
-  /** Runs the command of `--restart` where the subject needs it. */
+  /** Runs the `--restart` command if the subject needs it. */
   readonly restart?: Patience['restart']
   readonly perturbed: () => Promise<readonly ReferenceVariant[]>
   readonly disturbances: () => number
   readonly secrets: readonly string[]
-  /** Lanes for cases that run at once: first the sides themselves, then others with connections of their own. */
+  /** Returns one pair of sides per worker. The first is `sides`; the others have their own connections. */
   readonly lanes: (count: number) => Promise<readonly Sides[]>
   close(): Promise<void>
 }
@@ -49,7 +49,7 @@ export interface SidesCallbacks extends Partial<Pick<EndpointCare, 'over' | 'onU
   readonly untimed?: SideEnvironment['untimed']
 }
 
-/** Opens both sides, or closes again what is open. Throws UsageError with what to do, and TargetLost. */
+/** Opens both sides. On failure, closes whatever was opened and throws UsageError or TargetLost. */
 export async function openSides(
   specs: SideSpecs,
   onIncident: OnIncident,
@@ -64,7 +64,8 @@ export async function openSides(
     const { left, right } = await opener.openBoth()
     const [reference, subject] = [left.target, right.target]
     const unstable = await opener.askBoth(reference, subject)
-    // Since DuckDB 2.0 every error ends the transaction. Between 1.5 and 2.0 that is a difference to be reported.
+    // Since DuckDB 2.0, every error aborts the transaction. If only one side is 2.0, that
+    // difference must be reported.
     const isSince2 = [reference, subject].every(
       ({ facts }) => Number.parseInt(facts.duckdb ?? '', 10) >= 2,
     )
@@ -96,7 +97,7 @@ export async function openSides(
       endpoints,
       restart: restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble)),
       lanes: (count) => {
-        // A report belongs to the case that runs, so there is only one.
+        // Server log entries are attributed to the running case, so --server-log allows only one worker.
         while (lanes.length < (subject.log ? 1 : count))
           lanes.push(opener.openAgain({ left, right }, sides.profile, lanes.length + 1))
         return Promise.all(lanes.slice(0, count))
@@ -122,12 +123,12 @@ class Opener {
   readonly restarter: Restarter | undefined
   disturbances = 0
   private readonly closers: (() => Promise<void>)[] = []
-  /** A set, because every lane reports the same warning. */
+  /** A set, because every worker reports the same warning. */
   private readonly warnings = new Set<string>()
   private readonly referenceIncidents = new Set<TargetIncident['kind']>()
   private readonly folder = ownFolder('goldeneye-')
   private perturbed: readonly ReferenceVariant[] | undefined
-  /** As the user named it, until the subject has said which DuckDB it runs. */
+  /** Starts as the user's choice, and is replaced once the subject's DuckDB version is known. */
   private reference: TargetSpec
   private readonly containment: ContainmentRules
   private both: BothOpened | undefined
@@ -139,18 +140,19 @@ class Opener {
   ) {
     this.reference = specs.reference
     this.containment = containmentRules(specs)
-    // A restart follows from a statement and disturbs no confirmation, so it is only reported.
+    // Report a restart without counting it as a disturbance: a statement caused it, so it does not
+    // invalidate a confirmation.
     const say = (detail: string, kind: TargetIncident['kind'] = 'other') =>
       report({ kind, target: specs.subject.name, detail })
     this.restarter = specs.restart === undefined ? undefined : new Restarter(specs.restart, say)
   }
 
-  /** The subject is first where the reference depends on it. */
+  /** Opens the subject first if the choice of reference depends on it. */
   async openBoth(): Promise<BothOpened> {
     const { reference, subject } = this.specs
     const isDependent = reference.kind === 'duckdb' && isOfOthers(subject)
     const first = isDependent ? undefined : await this.open(reference, 'reference')
-    // Before anything is sent to the subject: some sanitizers report a fault only once.
+    // Follow the log before anything is sent to the subject, because some sanitizers report a bug only once.
     const log = await this.followedLog()
     const right = await this.open(subject, 'subject')
     if (log) Object.assign(right.target, { log })
@@ -168,7 +170,10 @@ class Opener {
     return log
   }
 
-  /** DuckDB like that of the endpoint: in its version unless the user named another, and in a file if that is in one. */
+  /**
+   * Matches the reference to the endpoint's DuckDB: the same version unless the user chose one, and
+   * file storage if the endpoint uses it.
+   */
   private async referenceFor(named: DuckDBSpec, { duckdb }: OpenedSide): Promise<DuckDBSpec> {
     if (!duckdb) return named
     const { referenceLike } = await import('./own-version.js')
@@ -177,7 +182,7 @@ class Opener {
     return { ...spec, storage: duckdb.storage }
   }
 
-  /** The module that opens a kind of target is loaded only where one of the sides is of that kind. */
+  /** Opens one target. The module for each kind of target is imported only when needed. */
   async open(spec: TargetSpec, role: 'reference' | 'subject' | 'baseline'): Promise<OpenedSide> {
     const around = this.around(role)
     switch (spec.kind) {
@@ -235,7 +240,8 @@ class Opener {
   private readonly onIncident = (incident: TargetIncident): void => {
     if (incident.kind === 'other') this.report(incident)
     else if (this.reference.kind === 'duckdb' && incident.target.startsWith('reference')) {
-      // Reducing an upstream crash ends the reference many times, and that disturbs no result of the subject.
+      // Reducing an upstream crash kills the reference many times without affecting the subject, so
+      // report it only once.
       if (!this.referenceIncidents.has(incident.kind)) this.report(incident)
       this.referenceIncidents.add(incident.kind)
     } else {
@@ -261,7 +267,10 @@ class Opener {
     return { ...sides, subject: wrap(subject, { crashScreen: { reference, profile } }) }
   }
 
-  /** Asks both sides for the settings that answers depend on. What differs is reported once. */
+  /**
+   * Reads the settings that affect results from both sides, and reports each one that differs.
+   * Returns the unstable functions.
+   */
   async askBoth(reference: Target, subject: Target): Promise<Profile['unstable']> {
     const present = [reference, subject].filter((side) => !isAbsent(side.facts))
     const facts = await Promise.all(
@@ -291,7 +300,10 @@ class Opener {
     return this.perturbed
   }
 
-  /** Only where the user chose another version for the reference than the endpoint runs. */
+  /**
+   * The `own-version` variant. Needed only if the user chose a reference version that differs from
+   * the endpoint's.
+   */
   private async ownVersion(): Promise<readonly ReferenceVariant[]> {
     const { left, right } = this.both ?? {}
     if (!right?.duckdb || this.specs.isReferenceOpen) return []
@@ -300,7 +312,7 @@ class Opener {
     return [ownVersion(right.duckdb, this.around('own-version'))]
   }
 
-  /** Closes everything, beginning with what was opened last, and throws the first error afterwards. */
+  /** Closes everything in reverse order of opening, then throws the first error, if any. */
   async close(): Promise<void> {
     const failures: unknown[] = []
     for (const close of this.closers.splice(0).reverse())
@@ -312,7 +324,7 @@ class Opener {
   }
 }
 
-/** What the subject can do, if the reference can answer for it. */
+/** The subject's capabilities that the reference, if there is one, also has. */
 function sharedCapabilities(left: OpenedSide, right: OpenedSide): Profile['capabilities'] {
   const { capabilities } = right.profile
   if (left === ABSENT) return capabilities

@@ -6,7 +6,10 @@ import { type CapabilityRequirements, supportsOf } from '../../runner/requiremen
 import { isAbsent } from '../../targets/absent.js'
 import type { Sides } from '../../trial/trial.js'
 
-/** Such a workload needs the DuckLake client on both sides, so it cannot run together with others. */
+/**
+ * Skip reason for workloads that need the DuckLake client on both sides, and so cannot run with
+ * other workloads.
+ */
 const NO_CLIENT =
   'both sides have to be the real client: run it by itself with --extension-dir, see docs/ducklake-client.md'
 
@@ -16,7 +19,10 @@ interface Fitting {
   readonly withoutClient?: string
 }
 
-/** The workloads or oracles that the subject supports. An event reports each one that is left out, even in part. */
+/**
+ * Filters workloads or oracles to those that the subject supports. Emits an event for each that is
+ * fully or partly skipped.
+ */
 export function supportedWorkloads<T extends CapabilityRequirements>(
   all: readonly T[],
   { noun, sides, withoutClient = NO_CLIENT }: Fitting,
@@ -28,7 +34,7 @@ export function supportedWorkloads<T extends CapabilityRequirements>(
     const detail = `the ${noun} ${name} ${what}`
     emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
   }
-  // These come first, because a terminal shows only the first few.
+  // Report partial skips first, because the terminal shows only the first few notes.
   for (const { name, leavesOut = {} } of able)
     for (const [capability, what] of Object.entries(leavesOut) as [Capability, string][])
       if (!has(capability)) tell(name, `leaves out ${what}: ${withoutCapabilities([capability])}`)
@@ -41,7 +47,10 @@ export function supportedWorkloads<T extends CapabilityRequirements>(
   return able
 }
 
-/** The oracles that can judge these two sides. One that stands for a reference is used beside one only if asked for alone. */
+/**
+ * The oracles that can judge these sides. If there is a reference, an oracle that substitutes for
+ * one is used only if it is the only oracle selected.
+ */
 export function supportedOracles(
   all: readonly Oracle[],
   sides: Sides,

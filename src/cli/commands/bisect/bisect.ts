@@ -27,7 +27,10 @@ type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 
 const TIMEOUT = '30s'
 
-/** `goldeneye bisect <case>`: the first version of DuckDB that answers otherwise than --from. Gives 1 if there is one. */
+/**
+ * `goldeneye bisect <case>`: finds the first DuckDB version whose results differ from --from.
+ * Returns 1 if there is one.
+ */
 export async function bisect(word: string, flags: GivenFlags): Promise<number> {
   const file = oneFile(word, reportsFolder(flags))
   const { case: whole, lines } = await loadCase(file, { ...flags, environment: process.env })
@@ -77,7 +80,7 @@ export async function bisect(word: string, flags: GivenFlags): Promise<number> {
   return EXIT.findings
 }
 
-/** Two versions that both fail to bind a statement have not run it. */
+/** A statement that fails to bind on both versions did not run, so it does not count as verified. */
 function claimStatements(version: string, { evidence }: Trial): Claim {
   const { statements, executedOnBoth, failedOnBoth, failures } = countStatements(evidence)
   return {
@@ -99,14 +102,17 @@ function differs({ verdicts }: Trial): boolean {
   return verdicts.some(({ verdict }) => verdict.kind === 'mismatch')
 }
 
-/** Differences in the state at the end, which belong to no statement. */
+/** Mismatches in the final state, which belong to no single statement. */
 function summariesOf({ verdicts }: Trial) {
   return verdicts
     .flatMap(({ verdict }) => mismatchesIn(verdict))
     .filter(({ stepIndex }) => stepIndex === undefined)
 }
 
-/** The versions between --from and --to, these two included. Where --from is a library, nobody knows which ones follow. */
+/**
+ * The versions from --from to --to, inclusive. If --from is a library path, its version is unknown
+ * and only the two ends are returned.
+ */
 async function versionsOf({ from, to }: GivenFlags): Promise<readonly DuckDBSpec[]> {
   const known = [...(await knownVersions(versionsFolder()))].sort(compareVersions)
   const first = duckdbNamed(from ?? known[0] ?? bundledVersion(), '--from')
@@ -133,7 +139,10 @@ function duckdbNamed(text: string, flag: string): DuckDBSpec {
   )
 }
 
-/** The index of the first item that differs from the one at 0, by bisection; undefined where the last one does not differ. */
+/**
+ * Bisects to the index of the first item that differs from item 0. Returns undefined if the last
+ * item does not differ.
+ */
 export async function firstChanged<T>(
   items: readonly T[],
   differs: (item: T) => Promise<boolean>,

@@ -14,7 +14,10 @@ import { noteLine, printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { CORPUS, writeCase } from './corpus-folder.js'
 
-/** `goldeneye corpus add`: keeps a case under the name of what it shows, a finding only once. Never overwrites a file. */
+/**
+ * `goldeneye corpus add`: saves a case under a descriptive name. Never adds a finding twice or
+ * overwrites a file.
+ */
 export async function corpusAdd(word: string, flags: GivenFlags): Promise<number> {
   const source = await sourceOf(word, flags)
   const { case: kept } = source
@@ -34,7 +37,7 @@ export async function corpusAdd(word: string, flags: GivenFlags): Promise<number
 
 interface Source {
   readonly case: Case
-  /** The unchanged text of the file, where it is a `.case.sql` file. */
+  /** The original text, if the source is a `.case.sql` file. */
   readonly text: string | undefined
   readonly name: string
 }
@@ -67,7 +70,7 @@ function answerTo(
   return isSame ? recorded.reference : undefined
 }
 
-/** The name that the user gave to the file; undefined for `case.sql`, which says nothing. */
+/** The slug of the user's file name, or undefined for the generic `case.sql`. */
 function ownName(word: string): string | undefined {
   if (!existsSync(word)) return undefined
   const slug = slugged(
@@ -78,7 +81,10 @@ function ownName(word: string): string | undefined {
   return slug === '' || slug === 'case' ? undefined : slug
 }
 
-/** The first file of the corpus with this finding in its header. Parses no file, so that a broken one does not matter. */
+/**
+ * The first corpus file with this finding in its header. Searches the text instead of parsing, to
+ * tolerate broken files.
+ */
 function fileOfFinding(id: string | undefined, corpus: string): string | undefined {
   if (id === undefined || !isFolder(corpus)) return undefined
   const header = new RegExp(`^--.*\\bfinding:\\s*${id}\\b`, 'm')

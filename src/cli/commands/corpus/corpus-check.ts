@@ -29,11 +29,14 @@ import {
 import { type ReplayRun, replayRun, replaySettings } from '../replay/replay-run.js'
 import { type CorpusEntry, corpusFiles, readCorpus } from './corpus-folder.js'
 
-/** More cases at once disturb each other more than they save time. */
+/** With more workers, contention between cases outweighs the time saved. */
 const WORKERS_DEFAULT_MAX = 4
 const WORKERS_MAX = 64
 
-/** `goldeneye corpus check`: replays every case. Gives 1 where one differs, else 3 where one cannot be run, else 0. */
+/**
+ * `goldeneye corpus check`: replays every case. Returns 1 if any case differs, 3 if any cannot run,
+ * and otherwise 0.
+ */
 export async function corpusCheck(names: readonly string[], flags: GivenFlags): Promise<number> {
   const settings = replaySettings({ ...flags, name: flags.name ?? 'corpus-check' })
   const workers = workersOf(flags)
@@ -67,7 +70,10 @@ const WORDS: readonly (readonly [CorpusCaseResult['kind'], string])[] = [
   ['agrees', 'agree'],
 ]
 
-/** Such as `0 differ, 2 cannot run, 113 agree`, and how many were not reached. `count` is the number of all cases. */
+/**
+ * Formats counts such as `0 differ, 2 cannot run, 113 agree`, plus the cases not reached. `count`
+ * is the total number of cases.
+ */
 export function checkedSentence(checked: readonly CorpusCaseResult[], count: number): string {
   const parts = WORDS.flatMap(([kind, words]) => {
     const number = checked.filter((one) => one.kind === kind).length
@@ -81,11 +87,11 @@ export function checkedSentence(checked: readonly CorpusCaseResult[], count: num
 
 export interface CorpusCaseResult {
   readonly file: string
-  /** `known`: everything that differs is a known difference, or shows on the baseline, too. */
+  /** `known`: every mismatch is a known difference or also occurs on the baseline. */
   readonly kind: 'agrees' | 'known' | 'differs' | 'cannot-run' | 'left-out' | 'undecided'
-  /** Counted from 1. */
+  /** 1-based. */
   readonly line?: number
-  /** Why it was not run. */
+  /** Why the case was not run. */
   readonly text?: string
 }
 
@@ -100,8 +106,8 @@ interface Ready {
 }
 
 /**
- * Replays every case, several at once where that disturbs none. One that does not agree then is run again by itself, and only
- * that counts, so that the events are the same for any number of workers. Throws TargetLost.
+ * Replays every case, concurrently if that is safe. A case that does not agree is rerun alone and
+ * only that result counts, so the events are the same for any number of workers. Throws TargetLost.
  */
 export async function checkCases(entries: readonly CorpusEntry[], run: CheckRun): Promise<void> {
   const out = inOrder<readonly EventBody[]>((events) => {
@@ -130,7 +136,7 @@ export async function checkCases(entries: readonly CorpusEntry[], run: CheckRun)
   }
 }
 
-/** Passes items on in the order of their indices. `flush` passes on the rest, without indices that never arrived. */
+/** Emits items in index order. `flush` emits the remaining items, skipping indices that never arrived. */
 function inOrder<T>(pass: (item: T) => void) {
   const waiting = new Map<number, T>()
   let next = 0
@@ -168,7 +174,7 @@ async function inCompany(
   return agreed
 }
 
-/** The result of a case that agrees; undefined where the case has to be run again with no other beside it. */
+/** Returns the events of a case that agrees, or undefined if the case must be rerun alone. */
 async function agreement(
   { one, index }: Ready,
   sides: Sides,

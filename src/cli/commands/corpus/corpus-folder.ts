@@ -19,7 +19,10 @@ export type CorpusEntry = { readonly file: string; readonly kind: CorpusKind } &
 
 const OPEN_FILES_MAX = 32
 
-/** The named files and the cases in the named folders, each once, sorted by path. Throws UsageError where there is none. */
+/**
+ * The named files and the cases in the named folders, deduplicated and sorted by path. Throws
+ * UsageError if there are none.
+ */
 export function corpusFiles(names: readonly string[]): readonly string[] {
   const asked = names.length > 0 ? names : [CORPUS]
   const files = asked.flatMap((name) => {
@@ -29,7 +32,10 @@ export function corpusFiles(names: readonly string[]): readonly string[] {
   return [...eachOnce([...new Set(files)])].sort()
 }
 
-/** One path for each file, the real one if it was named: `--delete` must not take two paths of one file for two copies. */
+/**
+ * Keeps one path per file, preferring the real path: `--delete` must not mistake two paths to one
+ * file for two copies.
+ */
 function eachOnce(files: readonly string[]): readonly string[] {
   const names = new Map<string, string>()
   for (const file of files) {
@@ -39,7 +45,7 @@ function eachOnce(files: readonly string[]): readonly string[] {
   return [...names.values()]
 }
 
-/** A link whose target does not exist counts as a file of its own, which cannot be read. */
+/** A dangling symbolic link counts as a separate, unreadable file. */
 function realPath(file: string): string {
   return existsSync(file) ? realpathSync(file) : join(realpathSync(dirname(file)), basename(file))
 }
@@ -53,7 +59,7 @@ function missing(name: string): UsageError {
   )
 }
 
-/** Reads every file; one that is broken does not stop the others. */
+/** Reads every file. A broken file is returned with its error and does not stop the others. */
 export function readCorpus(
   files: readonly string[],
   load: (file: string) => Promise<LoadedCase> = loadCase,
@@ -81,7 +87,7 @@ const KINDS: Readonly<Record<string, CorpusKind>> = {
   known: 'known',
 }
 
-/** The nearest folder named seeds, regressions or known decides. */
+/** The nearest parent folder named seeds, regressions or known determines the kind. */
 function kindOf(file: string): CorpusKind {
   const folder = file
     .split(/[\\/]/)
@@ -92,7 +98,7 @@ function kindOf(file: string): CorpusKind {
 
 interface CaseFileName {
   readonly name: string | undefined
-  /** The name without --name. Where it is taken, a number is added. */
+  /** The default name if --name is not given. A number is appended if it is taken. */
   readonly otherwise: string
   readonly flag: '--to' | '--known'
 }

@@ -16,7 +16,10 @@ interface Listed {
   readonly mismatch: string | null
 }
 
-/** `goldeneye corpus list`: a line for each case, without a database. Gives 3 where a file cannot be read. */
+/**
+ * `goldeneye corpus list`: prints one line per case and needs no database. Returns 3 if a file
+ * cannot be read.
+ */
 export async function corpusList(
   names: readonly string[],
   { json, grep }: GivenFlags,

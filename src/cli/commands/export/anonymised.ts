@@ -17,7 +17,10 @@ export function checkAnonymise(flag: string | undefined): void {
   )
 }
 
-/** The case with other values, made with a random key that is not kept. Without the flag the case stays as it is. */
+/**
+ * Replaces the case's values using a random key that is then discarded. Without the flag, returns
+ * the case unchanged.
+ */
 export function anonymised(whole: Case, flag: string | undefined): AnonymisedCase {
   checkAnonymise(flag)
   if (flag === undefined) return { case: whole, kept: [] }
@@ -34,7 +37,10 @@ export function anonymisedLoad(loaded: LoadedCase, flag: string | undefined): Lo
   return flag === undefined ? loaded : { ...loaded, case: anonymised(loaded.case, flag).case }
 }
 
-/** Such as `kept as they are: widths of types (2), settings (1)`; undefined where nothing was kept. */
+/**
+ * Formats a line such as `kept as they are: widths of types (2), settings (1)`. Returns undefined
+ * if nothing was kept.
+ */
 export function keptSentence({ kept }: AnonymisedCase): string | undefined {
   if (kept.length === 0) return undefined
   return `kept as they are: ${kept.map(({ what, count }) => `${what} (${count})`).join(', ')}`

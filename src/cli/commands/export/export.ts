@@ -33,7 +33,10 @@ type ExportFormat = 'case' | 'sql' | 'test' | 'script' | 'issue' | 'blob'
 
 type ExportRequest = Awaited<ReturnType<typeof requestOf>>
 
-/** `goldeneye export <case>`. Gives 3 where other values show something else, or where there is no difference to report. */
+/**
+ * `goldeneye export <case>`. Returns 3 if the anonymized case behaves differently, or if there is
+ * no mismatch to report.
+ */
 export async function exportCase(word: string, flags: GivenFlags): Promise<number> {
   const target = flags.output === undefined ? undefined : { path: flags.output, flag: '--output' }
   if (target) refuseToOverwrite([target])
@@ -63,7 +66,7 @@ async function requestOf(word: string, asked: GivenFlags) {
   return { ...one, flags, format, name: nameOf(file, loaded.case), case: loaded.case }
 }
 
-/** The formats that write a case as it is, even with clients that run at once. */
+/** The formats that can represent any case, including one with concurrent clients. */
 const AS_IT_IS: ReadonlySet<ExportFormat> = new Set(['case', 'blob', 'issue'])
 
 function nameOf(file: string, { header }: Case): string {
@@ -71,7 +74,7 @@ function nameOf(file: string, { header }: Case): string {
   return header.finding ?? (stem === '' ? 'case' : stem)
 }
 
-/** The case with other values where --anonymise asks for them. Reports on stderr which values were kept. */
+/** Anonymizes the case if --anonymise is given, and reports on stderr which values were kept. */
 async function withoutValues(
   request: ExportRequest,
 ): Promise<{ readonly whole: Case; readonly exitCode: number }> {
@@ -113,7 +116,7 @@ async function inFormat(request: ExportRequest): Promise<string | undefined> {
 
 async function issueOf(request: ExportRequest): Promise<string | undefined> {
   const { flags } = request
-  // The record of the run has the original values, so it is not used for a case with other values.
+  // The run's record contains the original values, so it must not be used for an anonymized case.
   const file = flags.anonymise === undefined ? request.file : undefined
   const { text, because } = await issueText({ ...request, file })
   if (text === undefined) noteLine(because)
@@ -142,7 +145,10 @@ function askReference(request: ExportRequest): Promise<ReferenceAnswers> {
 
 const ATTEMPTS_MAX = 5
 
-/** Runs a case with other values until they show the same difference. Some depend on the order or the sum of the values. */
+/**
+ * Retries anonymization until the case reproduces the same mismatch. Some mismatches depend on the
+ * order or the sum of the values.
+ */
 export function checkedAnonymised(
   whole: Case,
   flag: string | undefined,
@@ -176,14 +182,14 @@ function shownBy(trial: Trial): string {
 export interface IssueSource {
   readonly case: Case
   readonly name: string
-  /** It may lie in the folder of a finding; undefined where the case was changed after loading. */
+  /** The case file, possibly in a finding's folder. Undefined if the case was changed after loading. */
   readonly file: string | undefined
   readonly flags: TargetFlags
   readonly specs: SideSpecs
   readonly timeoutMs: number
 }
 
-/** The text of an issue, from the record of the run if there is one; else the case is run on both sides first. */
+/** Builds the issue text from the run's record. If there is no record, first runs the case on both sides. */
 export async function issueText(
   source: IssueSource,
 ): Promise<{ readonly text: string | undefined; readonly because: string }> {

@@ -32,7 +32,7 @@ import { type CheckGroup, groupsOf, verbOf } from './groups.js'
 import { imagesOf } from './images.js'
 import { runCommand } from './run-command.js'
 
-/** `goldeneye gate`: runs groups of commands and writes down what they have shown. Gives the worst of their exit codes. */
+/** `goldeneye gate`: runs groups of commands and records their results. Returns the worst exit code. */
 export async function gate(names: readonly string[], flags: GivenFlags): Promise<number> {
   const { config, ...specs } = resolveSides(flags)
   const groups = groupsOf(config, specs, names)
@@ -41,7 +41,7 @@ export async function gate(names: readonly string[], flags: GivenFlags): Promise
   const startedMs = clock.nowMs()
   const out = reportsFolder(flags)
   const seed = flagOr(flags.seed, 'seed', config.seed) ?? '1'
-  parseSeed(seed) // Refuses it before anything is run.
+  parseSeed(seed) // Reject an invalid seed before anything runs.
   const given = [...targetFlags(flags, config), '--seed', seed]
   const place = { out, given, env: environment({ ...flags, out, seed }) }
   const images = await imagesOf(config, flags)
@@ -88,7 +88,7 @@ function claimCommands(groups: readonly CheckGroup[], done: readonly GateGroup[]
   }
 }
 
-/** Without the groups that nobody wants to see now. */
+/** Reads an earlier gate record, keeping only the selected groups. */
 function earlierGate(file: string, names: readonly string[]): GateRecord {
   const before = readGate(file)
   const isAsked = ({ name }: GateGroup) => names.length === 0 || names.includes(name)
@@ -101,12 +101,15 @@ function isStopped(exitCode = 0): boolean {
 
 interface Place {
   readonly out: string
-  /** The targets and the seed, as they are typed. */
+  /** The target and seed flags, as command-line arguments. */
   readonly given: readonly string[]
   readonly env: NodeJS.ProcessEnv
 }
 
-/** Flags of the gate that hold for each command which has none of its own. Here nobody sees a password in them. */
+/**
+ * Passes the gate's flags as environment variables, so that a command's own flags win and passwords
+ * stay out of its arguments.
+ */
 function environment(flags: GivenFlags): NodeJS.ProcessEnv {
   const { subject, reference, profile, config, wait, serverLog, out, seed } = flags
   const given = { subject, reference, profile, config, wait, server_log: serverLog, out, seed }
@@ -135,7 +138,7 @@ async function runOne(
   const startedMs = clock.nowMs()
   const again = againText(words, given)
   const hasReports = flagsOf(words).has('--reporter')
-  // By it the folder of the run is found again.
+  // The unique name is used to find the run's folder afterwards.
   const name = `gate-${randomBytes(ID_BYTES).toString('hex')}`
   const named = hasReports ? [...words, '--name', `${name}-${group}`, '--out', out] : words
   const { exitCode, lastLine } = await runCommand(named, env)
@@ -148,7 +151,7 @@ async function runOne(
   return { again, exitCode, elapsedMs, ...gateRun(join(out, folder), folder) }
 }
 
-/** The command as it does the same without the gate. `given`: pairs of a flag and its value. */
+/** The equivalent command to run outside the gate. `given` holds alternating flags and values. */
 function againText(words: readonly string[], given: readonly string[]): string {
   const flags = flagsOf(words)
   const more = given.filter((_, at) => {

@@ -5,13 +5,13 @@ import { unknownName } from '../../../model/nearest.js'
 import { WORKLOADS } from '../../registry.js'
 import { VERBS } from '../verbs/verbs.js'
 
-/** Commands of goldeneye as words that must all agree. */
+/** A named group of goldeneye commands that must all pass. Each command is a list of arguments. */
 export interface CheckGroup {
   readonly name: string
   readonly commands: readonly (readonly string[])[]
 }
 
-/** Those of the config file, or else what makes sense for any server. Throws UsageError. */
+/** Selects groups from the config file, or from defaults that suit any server. Throws UsageError. */
 export function groupsOf(
   { gates }: Pick<Config, 'gates'>,
   specs: Pick<SideSpecs, 'subject' | 'faults'>,
@@ -33,7 +33,7 @@ export function groupsOf(
   return chosen
 }
 
-/** So often each workload has its turn. */
+/** Cases per workload in the default group. */
 const ROUNDS = 3
 
 function usualGroups({ subject, faults }: Pick<SideSpecs, 'subject' | 'faults'>) {
@@ -51,7 +51,7 @@ function usualGroups({ subject, faults }: Pick<SideSpecs, 'subject' | 'faults'>)
 
 type Command = NonNullable<Config['gates']>[string][number]
 
-/** `run types --cases 40`, or the same as `{ "run": ["types"], "cases": 40 }`. */
+/** Converts `run types --cases 40`, or the equivalent `{ "run": ["types"], "cases": 40 }`, to arguments. */
 function wordsOf(command: Command): readonly string[] {
   if (typeof command === 'string') {
     const words = command.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []

@@ -3,7 +3,10 @@ import { flagOr } from '../../../config/settings.js'
 import { runCommand } from '../../../targets/processes/user-command.js'
 import type { GivenFlags } from '../flags.js'
 
-/** Of each side that is a configured target with a command for it: what that prints, such as the image of a container. */
+/**
+ * Runs each side's configured `image` command, if any, and returns its output, such as the name of
+ * a container image.
+ */
 export async function imagesOf(
   config: Config,
   flags: GivenFlags,

@@ -2,7 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { programFile } from '../../../targets/processes/package-folder.js'
 
-/** Runs a command of goldeneye in a process of its own, so that the gate goes on however it ends. Its output is shown. */
+/**
+ * Runs a goldeneye command in a child process, so that the gate survives a crash, and forwards its
+ * output.
+ */
 export async function runCommand(words: readonly string[], env: NodeJS.ProcessEnv) {
   const child = spawn(process.execPath, [programFile('src/cli/main.ts'), ...words], {
     env,
@@ -25,7 +28,7 @@ export async function runCommand(words: readonly string[], env: NodeJS.ProcessEn
 
 const LAST_LENGTH = 1_000
 
-/** On a terminal, Ctrl-C reaches the command by itself. */
+/** Forwards SIGINT and SIGTERM to the child. On a terminal, Ctrl-C already reaches it directly. */
 function passOn(child: ChildProcess): () => void {
   const interrupt = () => void (process.stdin.isTTY || child.kill('SIGINT'))
   const terminate = () => void child.kill('SIGTERM')

@@ -25,11 +25,11 @@ import type { GivenFlags } from '../flags.js'
 import { isUpgrade, knownCase, type Observed, recorded, type Said } from './known-case.js'
 import { knownFolder, today } from './known-folder.js'
 
-/** Accepts several differences for the same reason. Gives the gravest exit code. */
+/** Marks several differences as known with the same reason. Returns the highest exit code. */
 export async function knownAddAll(words: readonly string[], flags: GivenFlags): Promise<number> {
   if (words.length > 1 && flags.name !== undefined)
     throw new UsageError('--name is for one difference', 'leave it out, or accept them one by one')
-  // A mistyped id must not leave half of them accepted.
+  // Validate all arguments first, so that a mistyped id does not leave half of them accepted.
   const files = words.map((word) => oneFile(word, reportsFolder(flags)))
   for (const file of files) confirmedMismatch(file)
   let exitCode: number = EXIT.agree
@@ -44,7 +44,10 @@ export async function knownAddAll(words: readonly string[], flags: GivenFlags): 
   return exitCode
 }
 
-/** `goldeneye known add`: accepts a difference as its run recorded it. A case without a run is run first. */
+/**
+ * `goldeneye known add`: marks a difference as known, using its run's record. A case without a
+ * record is run first.
+ */
 export async function knownAdd(word: string, flags: GivenFlags): Promise<number> {
   const said = saidBy(flags)
   const folder = knownFolder(flags, loadConfig(flags.config).knownDifferences)
@@ -118,7 +121,10 @@ function required(text: string | undefined, what: string, next: string): string 
   throw new UsageError(`a known difference needs an ${what}`.replace('an r', 'a r'), `add ${next}`)
 }
 
-/** Runs a case. Gives its first difference that is not accepted yet, or says why there is none. */
+/**
+ * Runs a case and returns its first difference that is not yet known, or a message that says why
+ * there is none.
+ */
 async function observe(
   file: string,
   flags: GivenFlags,

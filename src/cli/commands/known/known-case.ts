@@ -21,7 +21,7 @@ interface RecordedFinding {
   readonly run: Pick<RunSummary, 'oracles'> & Partial<Record<'reference' | 'subject', Facts>>
 }
 
-/** What an earlier run has seen, as accepted differences: its findings, and what was accepted there. */
+/** Converts an earlier run's findings, and the known differences that it matched, to known differences. */
 export function knownOfRun(folder: string): readonly KnownCase[] {
   const run = readRun(folder)
   const accepted = seenKnown(run.known).flatMap(({ name, case: text }) => {
@@ -32,7 +32,7 @@ export function knownOfRun(folder: string): readonly KnownCase[] {
   const found = run.findings.flatMap((finding) => {
     const { id, status, observed } = finding
     const observation = recorded({ finding, run })
-    // What was not seen again proves nothing.
+    // A mismatch that did not reproduce is not evidence.
     if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
     const said = { issue: `in ${folder}, too`, reason: titleOf(finding), applies: [] }
     const whole = knownCase(observation, said)
@@ -46,15 +46,18 @@ export interface Observed {
   readonly case: Case
   readonly sighting: DifferenceKey
   readonly stepIndex: number | undefined
-  /** Whether the case needs all that it has, such as the format of its results. */
+  /** Whether the case is minimal, so that all its features matter, including the result format. */
   readonly isMinimal?: boolean
-  /** The step of a smallest case that leaves wrong rows. */
+  /** In a minimal case, the index of the step that writes the wrong rows. */
   readonly writeIndex?: number
   readonly cause?: string
   readonly hasRightRows?: boolean
   readonly answers: readonly string[]
   readonly profile: string
-  /** Whether the sides are two versions of standalone DuckDB. Then a change is accepted in all statements. */
+  /**
+   * Whether the sides are two versions of standalone DuckDB. If so, a change is accepted in any
+   * statement.
+   */
   readonly isUpgrade: boolean
 }
 
@@ -62,7 +65,7 @@ export type Said = Pick<Known, 'issue' | 'reason' | 'owner' | 'expires'> & {
   readonly applies: Known['applies'] | undefined
 }
 
-/** What a case shows, as an accepted difference. */
+/** Turns an observed difference into a case with a `known` header that matches it. */
 export function knownCase(
   found: Observed,
   said: Said,
@@ -99,14 +102,20 @@ export function knownCase(
   return { ...whole, header: { ...whole.header, oracle, kind, known } }
 }
 
-/** To accept the wrong rows after any plain INSERT would accept nearly every fault. */
+/**
+ * Sets `after` only for a distinctive write. Accepting wrong rows after any plain INSERT would hide
+ * almost every bug.
+ */
 function afterOf({ case: { plan }, writeIndex = -1 }: Observed): Pick<KnownMatch, 'after'> {
   const step = plan.steps[writeIndex]
   const isTelling = step?.kind === 'statement' && new WriteKind(plan, writeIndex, true).isTelling
   return isTelling ? { after: skeleton(step.statement.sql) } : {}
 }
 
-/** A finding as its run recorded it; undefined where the log of an earlier version does not say enough. */
+/**
+ * Reads a finding from its run's record. Returns undefined if the log, from an older version, lacks
+ * the needed fields.
+ */
 export function recorded({ finding, run }: RecordedFinding): Observed | undefined {
   const kind = MISMATCH_KINDS.find((one) => one === finding.mismatch.mismatch)
   if (!finding.sighting || !run.subject || !kind) return undefined

@@ -33,7 +33,7 @@ const RUNS_READ_MAX = 500
 function usesIn(reports: string, runsMax: number): ReadonlyMap<string, KnownUse> {
   const runs = existsSync(reports) ? readdirSync(reports).sort().reverse() : []
   const logs = runs
-    .filter((run) => run !== 'latest') // It is one of the other runs and would count twice.
+    .filter((run) => run !== 'latest') // An alias of another run, which would count twice.
     .map((run) => join(reports, run, EVENTS_FILE))
     .filter((log) => existsSync(log))
   return knownUse(read(logs.slice(0, RUNS_READ_MAX)), runsMax)
@@ -56,7 +56,10 @@ type Checked = ReturnType<typeof checkedOne>
 
 const NEVER: KnownUse = { counted: 0, seen: 0, shows: [] }
 
-/** `goldeneye known check`: replays each known difference and reports those that can go; with --strict, it then gives 3. */
+/**
+ * `goldeneye known check`: replays each known difference and reports those that need review. With
+ * --strict, returns 3 if any do.
+ */
 export async function knownCheck(flags: GivenFlags): Promise<number> {
   const { config } = resolveSides(flags)
   const wanted = parseCount(flags.runs ?? RUNS_DEFAULT, '--runs', { min: 1 })
@@ -115,7 +118,7 @@ function moreOf(complaint: ReviewReason, { counted, shows }: KnownUse): string {
   return complaint === 'too-broad' ? ` (${plural(shows.length, 'way')})` : ''
 }
 
-/** `3 known differences: 1 stale, 1 expired`. */
+/** Formats a line such as `3 known differences: 1 stale, 1 expired`. */
 function sentence(checked: readonly Checked[]): string {
   const kinds = Object.keys(WORDS) as ReviewReason[]
   const parts = kinds.flatMap((kind) => {
@@ -133,10 +136,13 @@ export interface KnownReplayResult {
 
 type ByName = ReadonlyMap<string, KnownReplayResult>
 
-/** Some differences show only now and then, so a case counts as agreeing after this many runs. */
+/** Some differences are flaky, so a case counts as agreeing only after this many runs. */
 const AGREES_TIMES = { steps: 3, clients: 10 }
 
-/** Replays each known difference on the subject, or else on a configured target of the profile that it is for. */
+/**
+ * Replays each known difference on the subject or, failing that, on a configured target with the
+ * profile that it applies to.
+ */
 export async function replayKnown(all: readonly KnownCase[], flags: GivenFlags): Promise<ByName> {
   let done = await replayOn(all, flags)
   for (const [target, profile] of configuredTargets(resolveSides(flags).config)) {
@@ -214,7 +220,7 @@ async function lookOnce(
   const trial = await tryPlan(whole.plan, sides, oracles, settings)
   const on = `on ${sides.subject.facts.name} ${sides.subject.facts.version}`.trim()
   const { all } = differencesIn(trial, sides.profile, differences)
-  // Concurrent clients show a fault in other statements each time.
+  // With concurrent clients, the same bug can appear in a different statement on each run.
   const anywhere = whole.plan.clients && { skeleton: ANY_STATEMENT, types: undefined }
   if (all.some(({ key }) => covers({ ...known.match, ...anywhere }, key)))
     return { shows: 'differs', detail: `still differs ${on}` }

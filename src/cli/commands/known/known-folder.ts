@@ -17,12 +17,15 @@ export function knownFolder(flags: GivenFlags, configured: string | undefined): 
   return flagOr(named, 'known', configured) ?? KNOWN_FOLDER
 }
 
-/** The known differences of a folder; none where corpus/known does not exist. Throws UsageError with file and line. */
+/**
+ * Loads a folder's known differences. The default folder, corpus/known, may be missing. Throws
+ * UsageError with file and line.
+ */
 export async function knownIn(folder: string): Promise<readonly KnownCase[]> {
   return folder === KNOWN_FOLDER && !existsSync(folder) ? [] : loadKnown(folder)
 }
 
-/** All that is accepted in a run: what lies in the folder, and the findings of the run that is the baseline. */
+/** Loads all known differences for a run: those in the folder, plus the findings of the baseline run. */
 export async function readKnownFolder(flags: GivenFlags, configured: string | undefined) {
   const earlier = earlierRun(flags)
   const before = earlier === undefined ? [] : knownOfRun(earlier)

@@ -9,7 +9,7 @@ import { printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { knownFolder, knownIn, today } from './known-folder.js'
 
-/** `goldeneye known list`: the accepted differences. Gives the exit code. */
+/** `goldeneye known list`: prints the known differences. Returns the exit code. */
 export async function knownList(flags: GivenFlags): Promise<number> {
   const folder = knownFolder(flags, loadConfig(flags.config).knownDifferences)
   const all = await knownIn(folder)

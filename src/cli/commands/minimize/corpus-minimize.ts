@@ -25,7 +25,10 @@ import {
 import { candidatesOf, type ObservedCorpus, withObserved } from './minimize-observe.js'
 import { mergedText, minimizedJson, minimizedText } from './minimize-words.js'
 
-/** `goldeneye corpus minimize`: the cheapest cases that have all features of all. Changes nothing unless it is asked to. */
+/**
+ * `goldeneye corpus minimize`: selects the cheapest cases that cover all features of the corpus.
+ * Changes no case unless asked to.
+ */
 export function corpusMinimize(folders: readonly string[], flags: GivenFlags): Promise<number> {
   const task = minimizeTask(folders, flags)
   return flags.merge ? merge(task, flags.merge) : minimize(task)
@@ -79,7 +82,10 @@ async function minimize(task: MinimizeTask): Promise<number> {
   })
 }
 
-/** Repeats the choice with more files pinned, until no remaining case depends on a file that would go. */
+/**
+ * Repeats the selection with more files pinned, until no kept case depends on a file that would be
+ * dropped.
+ */
 function chooseWithDependencies(
   files: readonly MinimizedFile[],
   observed: ObservedCorpus,
@@ -101,7 +107,10 @@ function selectFiles(
   return kept.flatMap(({ candidate }) => byName.get(candidate.name) ?? [])
 }
 
-/** Contents that lie in several files count as kept when one of the files stays. */
+/**
+ * Stores the selection in the index. If several files have the same contents, these count as kept
+ * if any of the files is.
+ */
 function remember(
   { kept }: CorpusSelection,
   files: readonly MinimizedFile[],
@@ -187,7 +196,7 @@ async function merge(
   })
 }
 
-/** Known differences are accepted one by one, not by copying a folder. */
+/** Known differences must be accepted individually, so --merge does not copy them. */
 function isKnown({ pinned }: MinimizedFile): boolean {
   return pinned === 'below known/' || pinned === 'a known difference'
 }
@@ -224,7 +233,10 @@ function refuseTogether({ to, merge, yes, ...flags }: GivenFlags): void {
     throw new UsageError('--yes confirms --delete, which is not there', 'leave it out')
 }
 
-/** Refuses a folder that is not empty, and one inside of the minimized folders, whose copies would be found as cases. */
+/**
+ * Rejects a --to folder that is not empty, or that is inside a minimized folder, where the copies
+ * would be found as cases.
+ */
 function refuseUsedFolder(to: string, roots: readonly string[]): void {
   if (existsSync(to) && !(isFolder(to) && readdirSync(to).length === 0))
     throw new UsageError(

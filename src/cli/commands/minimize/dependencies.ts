@@ -33,7 +33,10 @@ export async function resolveDependencies(
   return resolved
 }
 
-/** Pins the files that a remaining file depends on, directly or not. `gone` names the files that could otherwise be deleted. */
+/**
+ * Pins the files that a kept file depends on, directly or indirectly. `gone` names the files that
+ * could otherwise be deleted.
+ */
 export function pinDependencies(
   files: readonly MinimizedFile[],
   gone: ReadonlySet<string>,

@@ -18,7 +18,7 @@ export interface MinimizedFile {
   readonly hash: string
   /** The files that it includes or reads; see resolveDependencies. */
   readonly dependencies: readonly string[]
-  /** Why the file is kept even if it adds no feature; undefined for all others. */
+  /** Why the file is kept even if it adds no feature. Undefined if it is not pinned. */
   readonly pinned: string | undefined
 }
 
@@ -52,8 +52,9 @@ export function isBelow(path: string, folder: string): boolean {
 }
 
 /**
- * Copies cases with their dependencies, keeping their paths below `roots`, and returns the path of each case's copy. A case is renamed
- * if its name is taken. A dependency cannot be, so then nothing is copied. Throws UsageError.
+ * Copies cases with their dependencies, keeping their paths relative to `roots`, and returns the
+ * path of each case's copy. A case is renamed if its name is taken. Dependencies cannot be renamed,
+ * so a conflict between them throws UsageError before anything is copied.
  */
 export function copyCases(
   folder: string,
@@ -95,7 +96,10 @@ function copy(from: string, to: string): string {
   return to
 }
 
-/** Deletes a file. False where its contents have changed since they were judged, or where it cannot be deleted. */
+/**
+ * Deletes a file. Returns false if its contents changed since it was analyzed, or if it cannot be
+ * deleted.
+ */
 export function isDeleted({ file, hash }: MinimizedFile): boolean {
   try {
     if (keyOf(file, readFileSync(file)) !== hash) return false

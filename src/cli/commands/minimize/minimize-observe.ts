@@ -29,7 +29,10 @@ export interface ObservedCorpus extends CollectedFeatures {
   readonly duckdb: string
 }
 
-/** Runs the files that the index does not know, and calls `use` with the features of all. Throws UsageError and TargetLost. */
+/**
+ * Runs the files that are not in the index yet, then calls `use` with the features of all files.
+ * Throws UsageError and TargetLost.
+ */
 export async function withObserved<T>(
   files: readonly MinimizedFile[],
   {
@@ -63,7 +66,7 @@ const DUCKDB_ALONE: SideSpecs = {
   passwords: new Map(),
 }
 
-/** Standalone DuckDBs, on each of which one case runs at a time. They are started when they are needed. */
+/** A lazily started pool of standalone DuckDB instances, each of which runs one case at a time. */
 export function referenceLanes(workers: number) {
   let opened: Promise<OpenedSides> | undefined
   return {
@@ -89,7 +92,7 @@ export interface CollectedFeatures {
   readonly broken: readonly { readonly file: string; readonly error: UsageError }[]
 }
 
-/** Adds the features of each case that the index does not know, whichever lane runs it. Throws TargetLost. */
+/** Runs each case that is not in the index yet, on any worker, and adds its features. Throws TargetLost. */
 export async function collectFeatures(
   files: readonly MinimizedFile[],
   { index, open, timeoutMs, signal, progress }: CollectOptions,
@@ -110,7 +113,7 @@ export async function collectFeatures(
     } catch (error) {
       if (!(error instanceof UsageError)) throw error
       const { message, hint } = error
-      // The message of a case that cannot run says what the case lacks, but may not name the file.
+      // The error says what the case is missing, but may not name the file.
       const text = message.includes(file) ? message : `${file}: ${message}`
       errors.set(file, new UsageError(text, hint))
     }
@@ -122,7 +125,7 @@ export async function collectFeatures(
     const cost = index.get(key)
     return cost ? [{ ...cost, file }] : []
   })
-  // A case may be slow once because the machine was busy. One that seems slow is run a second time.
+  // A case may have been slow only because the machine was busy, so time slow cases again.
   const middle = middleMsEach(costs)
   const slow = costs.filter((cost) => cost.ms <= TIMED_AGAIN_MS_MAX && seemsSlow(cost, middle))
   await eachInLanes(slow, { lanes, signal }, async ({ file, ...before }, target) => {

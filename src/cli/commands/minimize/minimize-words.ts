@@ -11,7 +11,7 @@ export interface MinimizeResult extends ObservedCorpus {
 
 const NAMED_MAX = 3
 
-/** The figures first, then a line for each case that stays and for each that could go. */
+/** Formats the totals, then one line per kept case and per removable case. */
 export function minimizedText(minimized: MinimizeResult): string {
   const { kept, gone } = minimized.choice
   const line = ({ name }: Candidate) => `  ${name}  ${Math.round(msOf(name, minimized))} ms`
@@ -33,7 +33,10 @@ export function minimizedText(minimized: MinimizeResult): string {
   ].join('\n')
 }
 
-/** A line each, such as `features  1284 before = 1284 after` and `cases     5000 → 312, 12 of them pinned`. */
+/**
+ * Formats lines such as `features 1284 before = 1284 after` and `cases 5000 → 312, 12 of them
+ * pinned`.
+ */
 function figures(minimized: MinimizeResult): readonly string[] {
   const { choice, broken, observed, duckdb } = minimized
   const kept = choice.kept.map(({ candidate }) => candidate)
@@ -56,7 +59,7 @@ function msOf(name: string, { files, index }: MinimizeResult): number {
   return index.get(files.get(name)?.key ?? '')?.ms ?? 0
 }
 
-/** Such as `3: function:sum, plan:...`. */
+/** Formats the features that only one case covers, such as `3: function:sum, plan:...`. */
 function aloneText(alone: readonly string[]): string {
   if (alone.length === 0) return ''
   const more = alone.length - NAMED_MAX

@@ -13,7 +13,10 @@ import { applyClaim, claimDrivers } from './probe-claims.js'
 
 const TIMEOUT_MS = 10_000
 
-/** `goldeneye probe drivers`: which drivers an endpoint answers as PostgreSQL does. Gives the exit code. */
+/**
+ * `goldeneye probe drivers`: checks for which drivers the endpoint responds like PostgreSQL.
+ * Returns the exit code.
+ */
 export async function probeDriversOf(flags: GivenFlags): Promise<number> {
   refuseWithoutWire(flags)
   return probe(flags, async ({ reference, subject, profile, ...opened }) => {

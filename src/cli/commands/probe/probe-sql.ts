@@ -14,7 +14,10 @@ import type { GivenFlags } from '../flags.js'
 import { probe } from './probe.js'
 import { applyClaim, claimFeatures } from './probe-claims.js'
 
-/** `goldeneye probe sql`: what an endpoint makes of DuckDB's SQL, or what changed in that. Gives the exit code. */
+/**
+ * `goldeneye probe sql`: reports which DuckDB SQL the endpoint supports or, with --against, what
+ * changed. Returns the exit code.
+ */
 export async function probeSql(flags: GivenFlags): Promise<number> {
   const { feature, against, output } = flags
   const before = against === undefined ? undefined : readContract(against)

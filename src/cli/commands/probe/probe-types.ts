@@ -32,7 +32,10 @@ function probedTypes({ type: names }: GivenFlags): readonly ProbedType[] | undef
 
 const VALUES_DEFAULT = '20'
 
-/** `goldeneye probe types`: compares every type, as result and as parameter, with DuckDB. Gives the exit code. */
+/**
+ * `goldeneye probe types`: compares every type with DuckDB, as a result and as a parameter. Returns
+ * the exit code.
+ */
 export async function probeTypes(flags: GivenFlags): Promise<number> {
   refuseWithoutWire(flags)
   const values = parseCount(flags.values ?? VALUES_DEFAULT, '--values', { min: 0 })
@@ -60,7 +63,10 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
   })
 }
 
-/** `goldeneye probe profile`: an endpoint's profile as a file, or what changed in it. Gives the exit code. */
+/**
+ * `goldeneye probe profile`: writes the endpoint's profile or, with --against, reports what
+ * changed. Returns the exit code.
+ */
 export async function probeProfile(flags: GivenFlags): Promise<number> {
   refuseWithoutWire(flags)
   const types = probedTypes(flags)

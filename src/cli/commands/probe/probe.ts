@@ -29,7 +29,10 @@ export interface Probe {
 
 type Ask = (opened: Probe) => Promise<number>
 
-/** Opens standalone DuckDB and the endpoint for `ask`, which gives the exit code. Throws UsageError and TargetLost. */
+/**
+ * Opens standalone DuckDB and the endpoint, calls `ask`, and returns its exit code. Throws
+ * UsageError and TargetLost.
+ */
 export function probe(flags: GivenFlags, ask: Ask): Promise<number> {
   return interruptible((signal) => openedFor(ask, flags, signal))
 }
@@ -81,7 +84,10 @@ export function refuseWithoutWire(flags: TargetFlags): void {
   )
 }
 
-/** `goldeneye probe ducklake`: whether an endpoint is fit to hold a DuckLake catalog. Gives the exit code. */
+/**
+ * `goldeneye probe ducklake`: checks whether the endpoint can host a DuckLake catalog. Returns the
+ * exit code.
+ */
 export async function probeDucklake(flags: GivenFlags): Promise<number> {
   refuseWithoutWire(flags)
   return probe(flags, async ({ subject: { target, scope }, print, hasColours }) => {

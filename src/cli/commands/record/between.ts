@@ -47,7 +47,10 @@ export type ListenAddress = ReturnType<typeof listenAddress>
 
 const PORT_MAX = 65_535
 
-/** Reads `127.0.0.1:6543`, `[::1]:6543`, `:6543` or `6543`. Without a host it is loopback. Throws UsageError. */
+/**
+ * Parses `127.0.0.1:6543`, `[::1]:6543`, `:6543` or `6543`. The host defaults to loopback. Throws
+ * UsageError.
+ */
 export function listenAddress(text: string) {
   const [, bracketed, plain, digits] = /^(?:(?:\[(.+)\]|([^:]*)):)?(\d+)$/.exec(text) ?? []
   const port = Number(digits)

@@ -23,7 +23,10 @@ import {
   refuseWithoutServer,
 } from './between.js'
 
-/** `goldeneye record`: a proxy that writes what applications send as a trace, until Ctrl-C. Gives the exit code. */
+/**
+ * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.
+ * Returns the exit code.
+ */
 export async function record(flags: GivenFlags): Promise<number> {
   const { to = '', listen = '' } = flags
   const address = listenAddress(listen)
@@ -51,7 +54,7 @@ export async function record(flags: GivenFlags): Promise<number> {
       throw notListening(address, error)
     })
     const place = addressOf({ host: address.host, port: proxy.port })
-    // Ctrl-C is how a recording ends, and no failure.
+    // Ctrl-C is the normal way to end a recording, not a failure.
     const interrupt = new Interrupt('\nending the recording')
     noteLine(
       `recording to ${path}: connect to ${place} in place of ${endpoints.map(addressOf)}; Ctrl-C ends it`,

@@ -6,11 +6,11 @@ import { shortHash } from '../../../model/short-hash.js'
 import type { CandidateResult } from '../../../reduce/search.js'
 import type { ReductionJournal } from '../../../triage/investigate/shrink.js'
 
-/** What the answers of a journal depend on. They are used again only where all of this is the same. */
+/** Everything that a journal's results depend on. They are reused only if all of it is unchanged. */
 export interface ReduceJournalKey {
   readonly tool: string
   readonly case: string
-  /** How each side is reached, without secrets. `versions` holds the version of each side. */
+  /** The connection spec of each side, without secrets. */
   readonly sides: unknown
   readonly versions: readonly string[]
 }
@@ -18,7 +18,7 @@ export interface ReduceJournalKey {
 export interface ReduceJournal {
   readonly size: number
   readonly unused: string | undefined
-  /** The answers to one question: whether candidates show the finding with this signature. */
+  /** The recorded results for one signature: whether each candidate reproduces that mismatch. */
   readonly about: (signature: string) => ReductionJournal
   readonly finish: () => void
 }
@@ -31,7 +31,10 @@ interface JournalSection {
   isFinished: boolean
 }
 
-/** Opens the journal of a reduction. A file that the user named stays when that is complete. Throws UsageError. */
+/**
+ * Opens a reduction's journal. `finish` deletes a default journal, but keeps a file that the user
+ * named. Throws UsageError.
+ */
 export function openJournal(
   file: string,
   what: ReduceJournalKey,
@@ -65,14 +68,17 @@ export function openJournal(
   }
 }
 
-/** Call it before the work, so that nobody waits for a refusal. Throws UsageError for a file that is no journal. */
+/**
+ * Throws UsageError if the file is not a journal. Call it before reducing, so that the command
+ * fails early.
+ */
 export function refuseForeignJournal(file: string): void {
   readSection(file, false)
 }
 
 const OF_ANOTHER = 'it is of another case, target or version'
 
-/** Ends a last line that was written incompletely, so that the next one begins on a line of its own. */
+/** Terminates a partially written last line, so that the next entry starts on its own line. */
 function mendEnd(file: string): void {
   const text = existsSync(file) ? textOf(file) : ''
   if (text !== '' && !text.endsWith('\n')) write(file, '\n')
@@ -102,7 +108,7 @@ function readSection(file: string, isOwn: boolean): JournalSection | undefined {
       section.known.set(line.key, { fails: line.fails, ...instead })
     }
   }
-  // In a file that goldeneye named, only an incomplete first line can be the reason that there is no section.
+  // A default journal can lack a section only if its first line was partially written, which is harmless.
   if (!section && text !== '' && !isOwn) throw noJournal(file)
   return section
 }

@@ -70,7 +70,7 @@ export function resumeCommand(name: string, flags: GivenFlags): string {
   return commandOf('reduce', name, flags, given)
 }
 
-/** A command for the same case on the same targets. */
+/** Builds a command line for the same case on the same targets. */
 export function commandOf(verb: string, name: string, flags: GivenFlags, more = {}): string {
   const words = [name, ...targetFlags(flags), ...flagWords(more)].map(shellWord)
   return ['npx --no-install goldeneye', verb, ...words].join(' ')

@@ -46,16 +46,22 @@ import {
 } from './reduce-words.js'
 
 const CONFIRM = 3
-/** With more candidates at once, most of them are run for nothing. */
+/** With more concurrent candidates, most of their runs are wasted. */
 const WORKERS_MAX = 4
-/** Every later version continues a journal of this one. Change it only if an earlier answer would be wrong. */
+/**
+ * The version in the journal key. Later releases resume these journals, so change it only if old
+ * results would be wrong.
+ */
 const ANSWERS_SINCE = '0.1.0'
-/** So high that time is the limit: a user waits for the reduction. */
+/** High enough that the time budget is the effective limit, because a user is waiting. */
 const EXECUTIONS_MAX = 1_000_000
 
 type ReduceRequest = Awaited<ReturnType<typeof requestOf>>
 
-/** `goldeneye reduce <case>`: prints the smallest case that shows the same. Gives 3 where there is none. */
+/**
+ * `goldeneye reduce <case>`: prints the minimal case that reproduces the same mismatch. Returns 3
+ * if there is none.
+ */
 export async function reduce(word: string, flags: GivenFlags): Promise<number> {
   const request = await requestOf(word, flags)
   const { specs, timeoutMs, loaded } = request
@@ -89,7 +95,7 @@ async function requestOf(word: string, flags: GivenFlags) {
   return { ...one, ...request }
 }
 
-/** The oracles whose questions are in a plan: the case shows what these have found. */
+/** The oracles whose check queries appear in the plan. The case reproduces a finding of one of them. */
 function questionersOf(plan: Plan): readonly string[] {
   const asked = statementsOf(plan).flatMap(({ sql }) => questionIn(sql)?.oracle ?? [])
   return [...new Set(asked)]
@@ -111,7 +117,7 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
     reduceBudgetMs: request.reduceBudgetMs,
     grammar: duckdbGrammar,
     shrinking: await shrinking(opened, request, kept),
-    // `reduceProgress` already reports how small the case is.
+    // `onProgress` already reports the size of the case.
     tell: (phase) => phase.startsWith('making it smaller') || say(phase),
   })
   return tell(result, request, kept)
@@ -128,7 +134,7 @@ async function selectMismatch(
   return isolated(recorded, { sides, known: new KnownDifferences([]), investigation })
 }
 
-/** It is opened only when there is something to reduce. */
+/** Holds the journal, which is opened only if there is something to reduce. */
 interface KeptJournal {
   journal?: ReduceJournal
 }
@@ -139,13 +145,13 @@ async function shrinking(
   kept: KeptJournal,
 ): Promise<ShrinkOptions> {
   const { say, maxExecutions, loaded, flags } = request
-  // The others would see it if one of them changes global state.
+  // Concurrent candidates would see each other's changes to global state.
   const why = request.workers === 1 ? undefined : exclusiveReason(loaded.case.plan)
   if (why !== undefined) say(`one candidate at a time, because of the case: ${why}`)
   return {
     maxExecutions,
     lanes: await opened.lanes(why === undefined ? request.workers : 1),
-    // With --anonymise each run has other values, so answers from an earlier run cannot be used.
+    // With --anonymise each run uses different values, so earlier results cannot be reused.
     ...(flags.anonymise === undefined && {
       journal: (signature) => {
         kept.journal ??= journalOf(opened, request)
@@ -196,14 +202,15 @@ function tell(
   const text = printCase(result.case)
   if (flags.output === undefined) writeCaseText(text)
   else writeNewFile({ path: flags.output, flag: '--output' }, text, false)
-  // Only after writing: where writing fails the journal must stay, and resumeCommand must not name the new file again.
+  // Do this after writing: the journal must survive a failed write, and the resume command needs an
+  // unused output name.
   if (result.reduction.minimal) journal?.finish()
   else if (journal) say(`to go on: ${resumeCommand(word, flags)}`)
   else say('to go on: reduce the case that is printed')
   return EXIT.findings
 }
 
-/** Some differences show only now and then, so a case counts as agreeing after this many runs. */
+/** Some differences are flaky, so a case counts as agreeing only after this many runs. */
 const TRIES = 10
 
 const NOTHING_TO_JUDGE = 'no oracle has anything to judge in it, so there is nothing to reduce'
@@ -232,7 +239,10 @@ async function firstMismatch(
   return `nothing can be said${where}, so there is nothing to reduce: ${unclear.because}`
 }
 
-/** Why there is no mismatch after `tries` runs. `agreement`: such as `both sides agree`. Fewer runs than planned mean that the user has interrupted them. */
+/**
+ * Explains why there is no mismatch after `tries` runs. `agreement` is a phrase such as `both sides
+ * agree`. Fewer runs than planned mean that the user interrupted.
+ */
 export function unshownText(tries: number, agreement: string, planned = TRIES): string {
   if (tries === 0) return 'interrupted before it was run, so nothing can be said'
   if (tries < planned) return `interrupted; ${agreement} so far (${tries} of ${planned} runs)`

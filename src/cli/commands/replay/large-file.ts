@@ -21,13 +21,13 @@ export interface LargeFile {
   readonly stream: CaseStream
 }
 
-/** How the file is read and cut into windows; tests make small files go the way of large ones. */
+/** How a file is streamed and split into windows. Tests use these options to stream small files. */
 export interface WindowOptions extends StreamOptions {
   readonly windowSteps?: number
-  /** Files from this size on go this way; STREAMED_FROM_BYTES by default. */
+  /** Files of at least this size are streamed. Defaults to STREAMED_FROM_BYTES. */
   readonly fromBytes?: number
   readonly onWindow?: (progress: WindowsProgress) => void
-  /** For another version of DuckDB on each side: what is reported besides the findings. */
+  /** Set if the sides are different DuckDB versions: selects what is reported besides the findings. */
   readonly upgrade?: { readonly speed: boolean }
 }
 
@@ -87,7 +87,7 @@ export async function replayLargeFile(
       remark: say,
       differs: (one) => changed?.see(one),
     })
-    // Says of each finding how many statements of the file show it.
+    // Report how many statements of the file reproduce each finding.
     for (const [found, { count, firstLine }] of log.shown)
       if (count > 1)
         say(`${found} shows in ${plural(count, 'statement')}, first at line ${firstLine}`)

@@ -9,7 +9,10 @@ import { requireEvidence } from '../../output/verdict.js'
 import type { GivenFlags } from '../flags.js'
 import { replay } from './replay.js'
 
-/** `goldeneye run --last-failed`: the smallest cases of what made the last run fail, of the named workloads if there are any. */
+/**
+ * `goldeneye run --last-failed`: replays the reduced cases of the last run's findings, optionally
+ * only those of the named workloads.
+ */
 export async function replayLastFailed(flags: GivenFlags): Promise<number> {
   const reports = reportsFolder(flags)
   const folder = newestRun(reports)

@@ -44,23 +44,26 @@ export interface NamedCase {
 export interface CasePlace {
   readonly run: ReplayRun
   readonly index: number
-  /** Whether the user has named the case, and wants to know if it is mended, or if most of its statements fail. */
+  /**
+   * Whether the user named this case. If so, the report says whether it is fixed, and whether most
+   * of its statements failed.
+   */
   readonly isNamed?: boolean
-  /** Whether the user steps through the case or keeps its tables, so that it is not repeated. */
+  /** Runs the case only once, because the user steps through it or keeps its tables. */
   readonly isOnce?: boolean
   readonly watches?: TrialSettings['watches']
-  /** Where many differences are accepted at once: gives the case without them. */
+  /** For cases with many known differences: returns the plan without them. */
   readonly behindAccepted?: (trial: Trial) => Promise<BehindAccepted>
 }
 
-/** Runs one case on both sides and investigates what differs. Throws TargetLost and Interrupted. */
+/** Runs one case on both sides and triages its mismatches. Throws TargetLost and Interrupted. */
 export async function replayCase(whole: NamedCase, place: CasePlace) {
   const startedMs = clock.nowMs()
   const { opened, investigation } = place.run
   const original = whole.original ?? whole.loaded
   const results = new StepResults()
   results.skipKnown(original.case.plan, place.run.known)
-  // `one`: the case without the statements that only one side has.
+  // `one` is the case without the statements that only one side supports.
   const { trial: asSent, one } = await tryCase(whole, place, results)
   const { trial: asRun, accepted } = await withoutAccepted(asSent, one, place)
   const isLong = clock.nowMs() - startedMs > LONG_CASE_MS
@@ -91,7 +94,7 @@ export async function replayCase(whole: NamedCase, place: CasePlace) {
     ended,
     ...mistakeIn(trial, one, place),
   ]
-  // The lines of the file belong to the whole case.
+  // Return the trial of the whole case, because the file's line numbers refer to that.
   return { one, trial: accepted.length > 0 ? asSent : trial, events }
 }
 
@@ -116,7 +119,10 @@ function mistakeIn(trial: Trial, one: NamedCase, { index }: CasePlace): readonly
   return [{ type: 'case-not-run', ...where, because, isLeftOut: false }]
 }
 
-/** Leaves out the statements that only one side has. Of a finding it keeps them: one of them may be what it shows. */
+/**
+ * Skips statements that only one side supports, except in a finding's case, where one of them may
+ * be the bug.
+ */
 async function tryCase(
   whole: NamedCase,
   { run: { opened, investigation, interrupt }, watches, isOnce }: CasePlace,
@@ -138,7 +144,10 @@ async function tryCase(
   return { trial, one: withSteps(whole, trial.evidence.plan, { kept, leftOut }) }
 }
 
-/** The kind of mismatch that the case once showed, if it is fixed: every oracle that can judge the case agrees now. */
+/**
+ * If the case is fixed, returns the kind of mismatch that it used to reproduce. Fixed means that
+ * every applicable oracle now agrees.
+ */
 function mendedBy(
   { verdicts, evidence, runs = 1 }: Trial,
   { loaded }: NamedCase,
@@ -176,21 +185,24 @@ export function finishedEvent(
   })
 }
 
-/** Whether somebody kept the case for what it shows, which may be an error on both sides. */
+/** Whether the case is a saved finding or a test file, in which errors on both sides may be intended. */
 function isKept({ case: { header }, isTest = false }: LoadedCase): boolean {
   return header.finding !== undefined || isTest
 }
 
 interface Looked {
-  /** The trial, judged without what the reference does not repeat. */
+  /** The trial, judged without the reference's nondeterministic results. */
   readonly trial: Trial
   readonly whole?: CaseInParts
-  /** Why mismatches prove nothing, where none of them became a finding. */
+  /** Why the mismatches are inconclusive, if none of them became a finding. */
   readonly because: string | undefined
   readonly events: readonly EventBody[]
 }
 
-/** A longer case can be stopped in the middle of its investigation, too: nobody waits so long for another run. */
+/**
+ * For a longer case, Ctrl-C also interrupts a rerun during triage, because waiting for it would
+ * take too long.
+ */
 const LONG_CASE_MS = 3_000
 
 interface LookPlace extends CasePlace {
@@ -202,14 +214,14 @@ async function look(trial: Trial, one: NamedCase, place: LookPlace): Promise<Loo
   const [upstream] = findUpstreamBugs(trial, place.run.opened.sides.profile)
   const found = mismatchOf(trial) ?? (upstream && mismatchOf(upstream))
   if (found) return lookAt(found, trial, one, place)
-  // A statement that is never answered is a finding, whatever the oracles of the run judge.
+  // A statement that gets no response is a finding, whichever oracles were selected.
   const { run, investigation } = place
   const { sides } = run.opened
   const ofAnswers =
     (await goneAfterCase(trial, sides, investigation.settings)) ??
     judged(trial.evidence, sides, [unanswered])
   const grave = mismatchOf(ofAnswers)
-  // What clients at once do to each other is for their own oracles.
+  // Failures among concurrent clients are left to the concurrency oracles.
   if (!grave || trial.evidence.concurrent) return { trial, because: undefined, events: [] }
   const looked = await lookAt(grave, ofAnswers, one, {
     ...place,
@@ -260,7 +272,7 @@ class CaseLog extends FindingsLog {
       event.type === 'finding-opened' && event.line !== undefined
         ? { ...event, file: source?.file }
         : event
-    // What is seen in a case that the user has named is recorded at once, whatever happens then.
+    // For a case that the user named, log each mismatch immediately, so that it survives a later failure.
     const emit = (event: EventBody) =>
       event.type === 'mismatch-seen' && isNamed
         ? record.emit(event)

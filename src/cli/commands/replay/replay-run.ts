@@ -44,7 +44,7 @@ export interface ReplayRun {
   readonly interrupt: Interrupt
 }
 
-/** Adds a sentence about the subject to the record. */
+/** Logs a note about the subject. */
 export function remark({ record, opened }: ReplayRun, detail: string): void {
   const target = opened.sides.subject.facts.name
   record.emit({ type: 'incident', kind: 'other', target, detail })
@@ -53,13 +53,16 @@ export function remark({ record, opened }: ReplayRun, detail: string): void {
 export interface ReplayPlan {
   readonly verb: string
   readonly cases: readonly string[]
-  /** What the report names as the reference, where that is not the target with which cases are tried. */
+  /** The reference to name in the report, if it is not the target on which cases are rerun. */
   readonly reference?: TargetFacts
   /** Set if cases are selected by the subject's capabilities. Otherwise the probe sends no cancel request. */
   readonly needsCapabilities?: boolean
 }
 
-/** Opens both sides and the record, does the work, and renders the reports even where a target is lost. Gives the exit code. */
+/**
+ * Opens both sides and the run record, calls `work`, and renders the reports even if a target is
+ * lost. Returns the exit code.
+ */
 export async function replayRun(
   settings: ReplaySettings,
   plan: ReplayPlan,

@@ -30,7 +30,10 @@ import {
   watching,
 } from './step/watches.js'
 
-/** `goldeneye replay <file...>`: runs existing cases, SQL files and traces on both sides. Gives the exit code. */
+/**
+ * `goldeneye replay <file...>`: runs existing cases, SQL files and traces on both sides. Returns
+ * the exit code.
+ */
 export async function replay(
   words: readonly string[],
   asked: GivenFlags,
@@ -42,7 +45,7 @@ export async function replay(
   const settings = replaySettings(
     looking.step ? { reduceBudget: '0', ...flags, quiet: true } : flags,
   )
-  // Who looks at single steps, or wants the texts without the user's values, needs the case as a whole.
+  // --step, --keep and --anonymise need the whole case in memory, so large files are not streamed.
   const isWhole = looking.step || looking.keep || flags.anonymise !== undefined
   const largeFiles: string[] = []
   for (const file of isWhole ? [] : files)
@@ -101,7 +104,10 @@ export async function replay(
   })
 }
 
-/** Each file is looked into by itself, because each has to say whether it differs. Only then are the findings joined. */
+/**
+ * Groups duplicate findings as they are logged. Each file is still triaged separately, because each
+ * needs its own verdict.
+ */
 function withOneFindingForEachCause(run: ReplayRun): ReplayRun {
   const duplicates = new Duplicates()
   const emit = (event: EventBody) => {
@@ -114,12 +120,12 @@ function withOneFindingForEachCause(run: ReplayRun): ReplayRun {
 type CaseTrial = readonly [NamedCase, Trial, readonly EventBody[]]
 
 interface ReplayLooking extends InspectionFlags {
-  /** Whether the command has to wait for the user, because what was kept ends with it. */
+  /** Whether the command must wait for the user, because the kept state is lost when it exits. */
   readonly isHeld: boolean
   readonly isUpgrade: boolean
 }
 
-/** Gives the first trial of each case that was run, as far as the user did not interrupt it. */
+/** Replays the cases until the user interrupts, and returns the first trial of each case that ran. */
 async function replayAll(
   cases: readonly NamedCase[],
   run: ReplayRun,
@@ -168,7 +174,7 @@ async function showKept(
   { interrupt, isHeld }: ReplayRun & ReplayLooking,
 ): Promise<void> {
   for (const [side, what] of kept) printLine(keptText(side, what).join('\n'))
-  // The statements hold placeholders, but the tables that they made may hold the secrets themselves.
+  // The statements contain only placeholders, but the tables that they created may contain the secrets.
   if (missingSecret(loaded.case.plan, () => false))
     printLine('  ! this case uses secrets, and what is kept may hold them')
   if (!isHeld) return

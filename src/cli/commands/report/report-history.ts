@@ -11,11 +11,11 @@ import { summarize } from '../../../report/summary.js'
 import { noteLine, printLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 
-/** `goldeneye report history`: writes one page over all runs in a folder. */
+/** `goldeneye report history`: writes one page that summarizes all runs in a folder. */
 export async function reportHistory(named: string | undefined, flags: GivenFlags): Promise<number> {
   const folder = named ?? reportsFolder(flags)
   const runs = runsIn(folder).flatMap((run) => readPast(run, folder))
-  // The folder of a merged run is younger than the run.
+  // Sort by start time, not by folder name: a merged run's folder is created after the run.
   runs.sort((one, other) => one.startedAt.localeCompare(other.startedAt))
   if (runs.length === 0)
     throw new UsageError(
@@ -28,7 +28,7 @@ export async function reportHistory(named: string | undefined, flags: GivenFlags
   return 0
 }
 
-/** Reads one log at a time, because all of them may not fit into memory. */
+/** Reads and summarizes a single log, because all logs together may not fit in memory. */
 function readPast(run: string, folder: string): readonly PastRun[] {
   try {
     const summary = summarize(readEvents(join(run, EVENTS_FILE)))

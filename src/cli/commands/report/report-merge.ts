@@ -12,7 +12,10 @@ import { reportersOf, reportRun } from '../../output/record.js'
 import { clock } from '../../surroundings.js'
 import type { GivenFlags } from '../flags.js'
 
-/** `goldeneye report merge`: makes one run of its shards. Gives the exit code that one run would have. */
+/**
+ * `goldeneye report merge`: merges shard results into one report. Returns the exit code that an
+ * unsharded run would have.
+ */
 export async function reportMerge(folders: readonly string[], flags: GivenFlags): Promise<number> {
   const reporters = reportersOf(flags)
   const runs = new Map(folders.flatMap(runsIn).map((folder) => [basename(folder), folder]))
@@ -35,7 +38,7 @@ export async function reportMerge(folders: readonly string[], flags: GivenFlags)
   })
   for (const target of missing)
     log.append({ type: 'target-lost', target, reason: 'its log is missing or has no end' })
-  // Without an end, `run --resume` goes on with what is missing.
+  // If shards are missing, omit `run-finished`, so that `run --resume` can run the missing cases.
   if (missing.length === 0)
     log.append({ type: 'run-finished', ...exitCodeOf(summarize(written), { kind: 'budget' }) })
   log.close()

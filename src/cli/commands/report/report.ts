@@ -4,9 +4,9 @@ import { visible } from '../../../report/visible.js'
 import { formatEvidence, leftOpenTexts } from '../../../report/words.js'
 import { printLine } from '../../output/lines.js'
 
-/** `goldeneye report <run>`: renders everything in a run's folder again from its events. */
+/** `goldeneye report <run>`: regenerates a run's reports from its event log. */
 export async function report(folder: string): Promise<number> {
-  // `latest` will be another run tomorrow, so the reports get the real path of the folder.
+  // `latest` moves with every run, so the reports use the folder's real path.
   const run = existsSync(folder) ? realpathSync(folder) : folder
   const summary = renderRun(run)
   const seen = leftOpenTexts(summary).map((text) => `! ${text}`)

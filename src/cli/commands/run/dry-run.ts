@@ -45,7 +45,10 @@ import { type KnownFolder, readKnownFolder, today } from '../known/known-folder.
 import { STEPS_MAX } from './run.js'
 import { questionsOf, runRequest } from './run-request.js'
 
-/** `goldeneye run --dry-run`: prints what a run with the same flags would send to the subject. Opens nothing. */
+/**
+ * `goldeneye run --dry-run`: prints what a run with the same flags would send to the subject,
+ * without connecting.
+ */
 export async function dryRun(asked: GivenFlags): Promise<number> {
   const request = runRequest(asked)
   const { flags, config, specs, search, workloads, oracles, guidance } = request
@@ -68,7 +71,8 @@ export async function dryRun(asked: GivenFlags): Promise<number> {
         : specs.faults && Object.keys(specs.faults.nodes).length,
     wanted: guidance && weighing(guidance),
   }
-  // Without --cases, one of each workload: the number in the config file is for a run, and too many to read.
+  // Without --cases, print one case per workload. The count in the config file is meant for real
+  // runs and is too many to read.
   const cases = flagOr(flags.cases, 'cases') === undefined ? able.length : (search.cases ?? 0)
 
   const sending = { subject, reader: await statementReader(), rules: containmentRules(specs) }
@@ -106,7 +110,7 @@ const UNPROTECTED =
 const ASSUMED = `-- these are the plans for --profile duckdb, which can do everything: without --profile a run first asks the endpoint what
 -- it can do, and its plans ask for no more`
 
-/** A value of a megabyte would fill a terminal. */
+/** Longer lines are clipped, because a single value can be a megabyte. */
 const LINE_MAX = 10_000
 
 function readable(text: string): string {
@@ -116,7 +120,10 @@ function readable(text: string): string {
     .join('\n')
 }
 
-/** The known differences: a run does not send reads that can show nothing else. */
+/**
+ * Selects the applicable known differences, because a real run skips reads that could only
+ * reproduce one of them.
+ */
 function knownOf(
   read: KnownFolder,
   oracles: readonly Oracle[],
@@ -176,7 +183,10 @@ export interface SentTextRules {
   readonly rules: ContainmentRules
 }
 
-/** The plan as it would be sent in a scope, behind the guard of a run. Statements are taken to end as their workload expects. */
+/**
+ * The plan as it would be sent in a scope, after the guard has checked it. Assumes that each
+ * statement has its expected outcome.
+ */
 export function asSent(plan: Plan, { schema }: Scope, { subject, reader, rules }: SentTextRules) {
   const { files, profile } = subject
   const speaksPostgres = profile.sql === 'postgres'
@@ -211,9 +221,13 @@ export function asSent(plan: Plan, { schema }: Scope, { subject, reader, rules }
 
 type UnopenedSubject = ReturnType<typeof unopenedSubject>
 
-/** Opens nothing. Throws UsageError for a URL or a profile that a run would refuse. */
+/**
+ * Describes the subject without connecting. Throws UsageError for a URL or profile that a real run
+ * would reject.
+ */
 function unopenedSubject(spec: TargetSpec) {
-  // A run asks the endpoint what it can do; where `isAssumed`, it is taken to be able to do everything.
+  // A real run probes the endpoint's capabilities. `isAssumed` means that all capabilities are
+  // assumed instead.
   const bundled = { isAssumed: false, version: installedDuckDB(), files: IN_PROCESS }
   switch (spec.kind) {
     case 'none':
@@ -228,7 +242,7 @@ function unopenedSubject(spec: TargetSpec) {
     case 'postgres':
       return { ...bundled, profile: postgres, version: '', files: BELOW_ITSELF }
     case 'pg': {
-      // Called only to refuse a URL that a run would refuse.
+      // Called only to validate the URL.
       endpointsOf(spec, { passwords: new Map(), onSecret: () => undefined })
       const isAssumed = (spec.profile ?? generic.name) === generic.name
       const files = filesOf(spec)
@@ -244,7 +258,7 @@ function unopenedSubject(spec: TargetSpec) {
 }
 
 const BELOW_ITSELF: FilesDirectory = { kind: 'endpoint', directory: '.' }
-/** An example: the folder that a run creates has a random ending. */
+/** A placeholder: the folder that a real run creates has a random suffix. */
 const IN_PROCESS: FilesDirectory = {
   kind: 'endpoint',
   directory: join(tmpdir(), 'goldeneye-example'),

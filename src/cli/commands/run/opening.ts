@@ -25,7 +25,10 @@ type Facts = Pick<RunFacts, 'facts' | 'secrets'>
 
 const REFERENCE_TIMEOUT_MS = 5_000
 
-/** Opens the sides of a run. If an endpoint crashes at the first questions about it, the record is opened before the sides are. */
+/**
+ * Opens a run's sides. If the endpoint crashes during the initial probes, opens the run record
+ * early to log the crash.
+ */
 export class Opening {
   readonly losses = new OwnLosses(
     (lost, index) => this.seen(lost, index),
@@ -42,7 +45,10 @@ export class Opening {
     private readonly factsOf: (facts: Facts) => RunFacts,
   ) {}
 
-  /** The sides, or the exit code of a run that ends here. Throws UsageError and TargetLost as openSides does. */
+  /**
+   * Returns the sides, or an exit code if the run ends here. Throws UsageError and TargetLost like
+   * openSides.
+   */
   async open(): Promise<{ readonly sides?: LakeRunSides; readonly exitCode: number }> {
     const { flags, limit } = this
     const specs = { ...this.specs, skipsCancelProbe: !mayCancel(flags.workload) }

@@ -19,14 +19,17 @@ import { noteLine } from '../../output/lines.js'
 import type { GivenFlags } from '../flags.js'
 import { type RunRequest, runRequest } from './run-request.js'
 
-/** A run that was killed, with which this process goes on. */
+/** A killed run that this process resumes. */
 export interface ResumedRun extends RunSoFar {
   readonly folder: string
   readonly started: EventOf<'run-started'>
   readonly summary: RunSummary
 }
 
-/** The run that `--resume` names, or the last one; undefined where there is none yet. Throws UsageError. */
+/**
+ * The run that `--resume` names, or the latest one. Returns undefined if there is none yet. Throws
+ * UsageError.
+ */
 export function runToResume(flags: GivenFlags): ResumedRun | undefined {
   const named = typeof flags.resume === 'string' ? flags.resume : undefined
   const folders = runsIn(named ?? reportsFolder(flags)).toReversed()
@@ -43,12 +46,15 @@ export function runToResume(flags: GivenFlags): ResumedRun | undefined {
   )
 }
 
-/** A replay has no seed in its settings: it runs files. */
+/** Distinguishes `run` from `replay`, which has no seed in its settings. */
 function isSearch({ config }: EventOf<'run-started'>): boolean {
   return 'seed' in config
 }
 
-/** What a run was asked for, and what is asked now. Throws UsageError where that would be other cases. */
+/**
+ * Merges the original run's flags with the current ones. Throws UsageError if that would generate
+ * different cases.
+ */
 export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest {
   const { started, summary } = resumed
   const had = flagsOf(started)
@@ -65,7 +71,7 @@ export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest
     if (other !== undefined && withoutPassword(other) !== before)
       throw contradiction(name, withoutPassword(other), before)
   }
-  // A folder of runs as the baseline would now mean this run itself.
+  // Keep the original baseline run: a folder of runs would now resolve to the resumed run itself.
   const earlier = typeof started.config.baseline === 'string' && { baseline: had.baseline }
   const request = runRequest({
     ...had,
@@ -80,7 +86,10 @@ export function requestAgain(resumed: ResumedRun, given: GivenFlags): RunRequest
   return { ...request, search: { ...request.search, durationMs: leftMs } }
 }
 
-/** The log has each URL without its password. If the environment or the config file has the same URL, that one is used. */
+/**
+ * The log stores URLs without passwords. If the environment or the config file has the same URL,
+ * uses that one.
+ */
 function restorePasswords(had: GivenFlags, given: GivenFlags): GivenFlags {
   const { reference, subject } = loadConfig(given.config ?? had.config ?? configFromEnvironment())
   const current = {
@@ -100,7 +109,7 @@ function isGiven(value: unknown): boolean {
 
 const USUAL: Readonly<Record<string, string>> = { reference: 'duckdb', subject: 'lab' }
 
-/** The flags that a run had, without passwords. */
+/** Reconstructs a run's flags, without passwords. */
 function flagsOf({
   config,
   workloads,
@@ -137,7 +146,7 @@ function nameOf(baseline: unknown): string | undefined {
   return typeof baseline === 'string' ? baseline : (baseline as TargetSpec | undefined)?.name
 }
 
-/** These do not change which cases there are. */
+/** Settings that may change on resume, because they do not affect which cases are generated. */
 const MAY_CHANGE: ReadonlySet<string> = new Set([
   ...['durationMs', 'maxFindings', 'timeoutMs', 'confirm', 'reduceBudgetMs', 'workers'],
 ])
@@ -156,7 +165,7 @@ function refuseOtherCases(started: EventOf<'run-started'>, request: RunRequest):
 
 function said(value: unknown): string | undefined {
   if (Array.isArray(value)) return value.join(', ')
-  // A shard, as it is typed.
+  // Format a shard as on the command line: `3/8`.
   return value && typeof value === 'object' ? Object.values(value).join('/') : value?.toString()
 }
 
@@ -172,7 +181,7 @@ export function tellResumed({ folder, finished }: ResumedRun): void {
   noteLine(`going on with ${shownPath(folder)}: ${plural(cases, 'case')} finished so far`)
 }
 
-/** Whether nothing is left to do. */
+/** Whether the run is complete, with nothing left to resume. */
 export function isOver({ summary }: ResumedRun, leftMs: number | undefined): boolean {
   const { finished, verdict, lost, open, unfollowed } = summary
   const isWhole = finished && ['agree', 'findings', 'inconclusive'].includes(verdict)

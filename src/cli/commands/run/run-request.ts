@@ -78,12 +78,12 @@ function refuseWithoutEffect(search: SearchSettings, workloads: readonly Workloa
   }
 }
 
-/** What the next run with --guidance reads. */
+/** The file to pass to --guidance in the next run. */
 const LEARNED_GUIDANCE = 'guidance.json'
 
 /** The smoke checks of the run. There are none if the user has chosen workloads. */
 export function questionsOf({ workloads, specs }: RunRequest, profile: Profile): readonly Plan[] {
-  // A resumed run of an earlier version names every workload but the fixed storm.
+  // A run resumed from an older version lists every workload except FIXED_STORM, so do not count that one.
   const count = (all: readonly Workload[]) => all.filter(({ name }) => name !== FIXED_STORM).length
   if (count(workloads) < count(allWorkloads())) return []
   return questionPlans(supportsOf(profile).has, specs.reference.kind !== 'none')

@@ -44,7 +44,10 @@ import { TimeLimit } from './time-limit.js'
 
 const LEARNED_PROFILE = 'profile.json'
 
-/** Writes down what an endpoint refused, so that a later run with `--profile` does not find it out again. */
+/**
+ * Saves the features that the endpoint rejected, so that a later run with `--profile` need not
+ * learn them again.
+ */
 function keepLearned(
   folder: string,
   spec: TargetSpec,
@@ -54,7 +57,7 @@ function keepLearned(
   const refused = refusals?.all ?? []
   if (spec.kind !== 'pg' || refused.length === 0) return
   const isFromFile = spec.profile !== undefined && isProfilePath(spec.profile)
-  // What a named profile knows about types cannot be written to a file.
+  // A named profile's type rules cannot be written to a file.
   if (!isFromFile && profile.name !== generic.name) return
   const known = isFromFile
     ? readProfileFile(spec.profile as string)
@@ -65,7 +68,7 @@ function keepLearned(
 
 export const STEPS_MAX = 80
 
-/** `goldeneye run`: the campaign, its record and its reports. Gives the exit code. */
+/** `goldeneye run`: runs a campaign and writes its event log and reports. Returns the exit code. */
 export async function run(given: GivenFlags): Promise<number> {
   const startedMs = performance.now()
   const resumed = given.resume === undefined ? undefined : runToResume(given)
@@ -74,10 +77,10 @@ export async function run(given: GivenFlags): Promise<number> {
   if (resumed && isOver(resumed, search.durationMs))
     return reportRun(resumed.folder, reportersOf(flags))
   if (resumed) tellResumed(resumed)
-  reportersOf(flags) // Refuses an unknown reporter before anything is started.
+  reportersOf(flags) // Reject an unknown reporter before anything starts.
   const known = await readKnownFolder(flags, config.knownDifferences)
   const named = earlierRun(flags)
-  // Not `latest`, which is this run in a moment.
+  // Resolve the path now, because `latest` is about to point to this run.
   const earlier = named && shownPath(realpathSync(named))
   const interrupt = new Interrupt()
   const limit = new TimeLimit(
@@ -105,8 +108,9 @@ export async function run(given: GivenFlags): Promise<number> {
       seed: search.seed.toString(),
     },
   }))
-  // The time of the run begins before an endpoint by URL is opened, because that may never answer. The targets that
-  // goldeneye starts do answer, and how long they take on a busy machine does not count.
+  // For an external endpoint, start the time limit before connecting, because it may never respond.
+  // Targets that goldeneye starts do respond, and their startup time on a busy machine should not
+  // count.
   const isForeign = [specs.reference, specs.subject].some(isByUrl)
   if (isForeign) {
     const { awaitEndpoints } = await import('../../sides/await-endpoints.js')
@@ -145,7 +149,7 @@ type Parts = RunRequest &
   LakeRunSides & {
     readonly record: RunRecord
     readonly known: KnownFolder
-    /** The folder of the run that is the baseline. */
+    /** The folder of the baseline run. */
     readonly earlier: string | undefined
     readonly interrupt: Interrupt
     readonly limit: TimeLimit

@@ -1,15 +1,21 @@
 import { setMaxListeners } from 'node:events'
 
-/** How long the running case may go on when the time of the run is over, to confirm and reduce what it has found. */
+/** How long the current case may continue after the time limit, to confirm and reduce its findings. */
 const GRACE_MS = 5_000
-/** The same where differences are accepted: a run that ends before it knows whether a mismatch is one of them proves nothing. */
+/**
+ * The grace period if there are known differences. A run that ends before it can match a mismatch
+ * against them is inconclusive.
+ */
 const GRACE_WITH_KNOWN_MS = 30_000
-/** The same after a signal. It is shorter, because the user would soon send a second signal. */
+/** The grace period after a signal. It is short, because the user would soon send a second signal. */
 const SIGNAL_GRACE_MS = 2_000
 /** How long cleaning up and closing may take after the last statement of a case. */
 const CLOSING_MS = 3_000
 
-/** Ends a run in time, whatever its endpoint does: one that sends bytes without end is never idle. It has to be closed. */
+/**
+ * Ends a run on time whatever the endpoint does, even if it streams bytes forever and is never
+ * idle. The caller must close it.
+ */
 export class TimeLimit {
   private readonly cutting = new AbortController()
   private readonly ending = new AbortController()
@@ -17,24 +23,27 @@ export class TimeLimit {
   private isOpen = false
   private running: { readonly timer: NodeJS.Timeout; readonly endMs: number } | undefined
 
-  /** `interrupt` is aborted when the user asks to stop; `hasKnown`: the run has accepted differences. */
+  /**
+   * `interrupt` is aborted when the user asks to stop. `hasKnown` says whether the run has known
+   * differences.
+   */
   constructor(
     private readonly interrupt: AbortSignal,
     private readonly hasKnown = false,
   ) {
-    // Every statement and every connection listens to these signals, which is more than Node.js expects.
+    // Every statement and connection listens to these signals, which exceeds Node's default listener limit.
     setMaxListeners(0, this.cut, this.end)
     interrupt.addEventListener('abort', () => this.after(SIGNAL_GRACE_MS, this.stop), {
       once: true,
     })
   }
 
-  /** When it is aborted, no further statement of a case is sent, and the running ones are given up. */
+  /** Once aborted, cases send no more statements and running statements are abandoned. */
   get cut(): AbortSignal {
     return this.cutting.signal
   }
 
-  /** When it is aborted, every connection is cut, and no new one is made. */
+  /** Once aborted, all connections are closed and no new ones are opened. */
   get end(): AbortSignal {
     return this.ending.signal
   }
@@ -54,7 +63,7 @@ export class TimeLimit {
     this.stopIn(Math.max(durationMs - elapsedMs, 0) + graceMs)
   }
 
-  /** Does work for which the time of the run stands still. A signal ends the run all the same. */
+  /** Runs `work` with the time limit paused. A signal still ends the run. */
   async untimed<T>(work: () => Promise<T>): Promise<T> {
     const { running } = this
     if (!running) return work()
@@ -67,12 +76,12 @@ export class TimeLimit {
     }
   }
 
-  /** Both sides are open: from now on there is something to clean up. */
+  /** Call this once both sides are open. From then on, stopping allows time for cleanup. */
   opened(): void {
     this.isOpen = true
   }
 
-  /** Call it when the work is done. Cleaning up has a time limit of its own. */
+  /** Call this when the work is done. Starts the separate time limit for cleanup. */
   beginClosing(): void {
     this.after(CLOSING_MS, () => this.ending.abort())
   }

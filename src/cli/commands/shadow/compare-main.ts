@@ -1,6 +1,6 @@
 import { STOPPING } from './task.js'
 
-/** The process that compares, apart from the one that forwards. */
+/** Entry point of the comparing process, which is separate from the process that forwards traffic. */
 process.title = 'goldeneye'
 process.env.TZ = 'UTC'
 

@@ -40,7 +40,7 @@ const NAME = 'shadow'
 const KEY_BYTES = 32
 const TOLD_MAX = 20
 
-/** Compares the candidate with today's server as long as traffic comes. Gives the exit code. */
+/** Compares the candidate with the production server until the traffic ends. Returns the exit code. */
 export async function compare(task: ShadowTask, signals: ShadowSignals): Promise<number> {
   const { flags } = task
   const today = await openProduction(flags.to ?? '').catch(throwAsUsageError)
@@ -51,13 +51,14 @@ export async function compare(task: ShadowTask, signals: ShadowSignals): Promise
     const shown = { ...flags, subject: flags.compare, reference, oracle }
     const settings = replaySettings({ ...shown, ...candidate.flags })
     const { specs } = settings
-    // Opening the sides already writes to the candidate, so the proof comes first.
+    // Opening the sides already writes to the candidate, so first prove that it is a different database.
     const host = candidate.isOwn
       ? undefined
       : await findCandidateHost(specs).catch(throwAsUsageError)
     const guard = await openGuard(today, host, flags.reads === true)
     const plan = { verb: 'shadow', cases: [NAME], reference: today.facts }
-    // A password is known by the object that names its server, so only what was started here is named anew.
+    // Passwords are keyed by spec identity, so only copy and rename the spec of a candidate that
+    // goldeneye started.
     const subject = candidate.isOwn ? named(specs.subject, flags.compare ?? '') : specs.subject
     const told = { ...settings, flags: shown, specs: { ...specs, subject } }
     return await replayRun(told, plan, (run) =>
@@ -90,7 +91,7 @@ function referenceFor(duckdb: string | undefined): string {
   return found.kind === 'none' ? 'none' : 'postgres:standbys=1'
 }
 
-/** A version of DuckDB is started as a server of its own, which begins without tables. */
+/** If the candidate is a DuckDB version, starts it as an empty one-node lab server. */
 async function candidateFor(flags: GivenFlags) {
   const text = flags.compare ?? ''
   const spec = /^duckdb[@:]/.test(text) ? parseTargetSpec(text, '--compare') : undefined
@@ -152,7 +153,8 @@ async function compareTraffic(
     ...{ from, sides, today: today.facts, known, log, totals, doubts, made, speeds, privacy },
     investigation: {
       ...investigation,
-      // What another version of DuckDB changes is what the user wants to know.
+      // Drop the `version` variant: differences between DuckDB versions are exactly what the user
+      // wants to see.
       perturbed: async () =>
         (await investigation.perturbed()).filter(({ path }) => path !== 'version'),
     },
@@ -186,7 +188,7 @@ async function compareTraffic(
   await close()
 }
 
-/** What is said of a finding that was seen once has no values in it. */
+/** Redacts an event, but keeps a finding's `observed` text, which contains no data values. */
 function withheld(redactor: Redactor, event: EventBody): EventBody {
   const said = redactor.event(event)
   return event.type === 'finding-closed' && said.type === 'finding-closed'

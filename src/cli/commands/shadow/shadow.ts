@@ -31,14 +31,14 @@ import { BEGUN, type ShadowTask, STOPPING, shareOf } from './task.js'
 
 const DISK_USUAL = '1GB'
 const UNITS: Readonly<Record<string, number>> = { KB: 1 << 10, MB: 1 << 20, GB: 1 << 30 }
-/** After so many faults of the comparison the applications are only forwarded. */
+/** The comparing process is started at most this many times. After that, traffic is only forwarded. */
 const BEGINNINGS_MAX = 10
 const LOOK_MS = 200
 const TICK_MS = 250
 
 /**
- * `goldeneye shadow`: forwards applications to their server, and has another process compare the candidate. Nothing that happens there can
- * hold up an application. Gives the exit code.
+ * `goldeneye shadow`: forwards application traffic to its server. A separate process compares the
+ * candidate, so that the comparison can never block an application. Returns the exit code.
  */
 export async function shadow(flags: GivenFlags): Promise<number> {
   const { to = '', listen = '' } = flags
@@ -61,7 +61,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
         [SERVER_KEY]: addressOf(server),
       })
     }
-    // After a new start, applications wait for the comparison of the tables, and are not refused.
+    // Listen right away, so that applications wait for the initial table comparison instead of being refused.
     let open = () => {}
     const ready = new Promise<void>((resolve) => {
       open = resolve
@@ -99,7 +99,7 @@ export async function shadow(flags: GivenFlags): Promise<number> {
   }
 }
 
-/** The process that compares. It begins again where it has ended by a fault of goldeneye. */
+/** Manages the comparing process, and restarts it if it exits unexpectedly. */
 class Comparison {
   private current: TrafficWriter | undefined
   private child: ChildProcess | undefined
@@ -123,7 +123,7 @@ class Comparison {
     return this.current
   }
 
-  /** Resolves when it has begun, or gives the exit code of a comparison that cannot begin. */
+  /** Resolves to undefined once the comparison has started, or to its exit code if it cannot start. */
   async begin(): Promise<number | undefined> {
     this.beginnings += 1
     const folder = join(this.folder.path, `${this.beginnings}`)
@@ -142,7 +142,7 @@ class Comparison {
       },
     })
     const child = fork(programFile('src/cli/commands/shadow/compare-main.ts'), [], {
-      // Ctrl-C is meant for the process that forwards.
+      // Detach, so that Ctrl-C reaches only the forwarding process.
       detached: true,
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
@@ -167,11 +167,11 @@ class Comparison {
     return refused
   }
 
-  /** All that was forwarded until now is still compared. Gives the exit code. */
+  /** Waits until all traffic forwarded so far has been compared. Returns the exit code. */
   async end(): Promise<number> {
     if (!this.isEnding) this.stopChild()
     this.isEnding = true
-    // The traffic is still written meanwhile: it shows whether the final table scan was undisturbed.
+    // Keep recording traffic while waiting: it shows whether anything disturbed the final table scan.
     const code = (await this.ended) ?? EXIT.ourBug
     clearInterval(this.ticker)
     this.current?.add('end', 0)

@@ -2,15 +2,15 @@ import { UsageError } from '../../../model/errors.js'
 import type { TrafficPlace } from '../../../traffic/stream/format.js'
 import type { GivenFlags } from '../flags.js'
 
-/** What the process that forwards tells the one that compares. */
+/** The first message from the forwarding process to the comparing process. */
 export interface ShadowTask {
   readonly flags: GivenFlags
   readonly traffic: TrafficPlace
-  /** An earlier process has ended by a fault, and what waited for it is lost. */
+  /** Whether this is a restart after a crash, which lost the queued traffic. */
   readonly isAgain: boolean
 }
 
-/** What it is told in turn: that the comparison has begun. */
+/** Sent to the forwarding process once the comparison has started. */
 export const BEGUN = 'begun'
 
 /** Sent to the comparing process when no more traffic will be replayed. */
@@ -23,7 +23,7 @@ export interface ShadowSignals {
   readonly disconnected: AbortSignal
 }
 
-/** `10%` is 0.1. */
+/** Parses a percentage as a fraction: `10%` is 0.1. */
 export function shareOf(text = '100%'): number {
   const percent = Number(/^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())?.[1] ?? Number.NaN)
   if (percent > 0 && percent <= 100) return percent / 100

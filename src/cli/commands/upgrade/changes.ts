@@ -6,9 +6,9 @@ import { causesIn, causeText } from '../../../triage/accepted/cause-match.js'
 import { differenceKeyOf } from '../../../triage/identity/difference-key.js'
 import type { ReplayRun } from '../replay/replay-run.js'
 
-/** More places than this are no list for a reader. */
+/** A longer list of locations would be unreadable. */
 const PLACES_SHOWN_MAX = 500
-/** What is remembered: no file makes the lists grow without an end. */
+/** These limits bound memory use, however large the file is. */
 const PLACES_KEPT_MAX = 10_000
 const GROUPS_MAX = 1_000
 
@@ -46,7 +46,7 @@ export class Changes {
   }
 }
 
-/** The changes of a file that was run as a whole. `lines`: those of its steps, where the file has lines. */
+/** Groups the changes of a file that was not streamed. `lines` holds each step's line number, if known. */
 export function groupedChanges(
   changed: readonly ChangedStep[],
   lines: readonly number[] | undefined,
@@ -56,7 +56,7 @@ export function groupedChanges(
   return changes.all
 }
 
-/** Sorted numbers as text, three or more in a row as one: `2, 4-7, 9`. */
+/** Formats sorted numbers, collapsing three or more consecutive ones into a range: `2, 4-7, 9`. */
 function ranges(numbers: readonly number[]): readonly string[] {
   const runs: number[][] = []
   for (const number of numbers) {

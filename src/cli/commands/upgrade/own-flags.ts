@@ -1,6 +1,9 @@
 import { UsageError } from '../../../model/errors.js'
 
-/** Lets messages name the flags of `upgrade` and `bisect`: `--subject "duckdb@1.5"` becomes `--to "1.5"`. */
+/**
+ * Rewrites usage errors to name the flags of `upgrade` and `bisect`: `--subject "duckdb@1.5"`
+ * becomes `--to "1.5"`.
+ */
 export async function inOwnFlags<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work()

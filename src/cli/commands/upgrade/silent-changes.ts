@@ -1,6 +1,9 @@
 import { significantTokens } from '../../../sql/lexer.js'
 
-/** A change that both versions would hide: they give the same answer, or neither can be asked without a network. */
+/**
+ * A version change that a comparison cannot detect, because the results are the same or the
+ * statement needs a network.
+ */
 export interface SilentChange {
   readonly since: string
   readonly says: string

@@ -34,7 +34,7 @@ export async function tellChanges(
     run.record.emit({ type: 'version-change', what: name, ...change })
 }
 
-/** All changes of a case, and last the statements that differ only because of them. */
+/** Lists all changes in a case, followed by the statements that differ only as a consequence of them. */
 export async function changesOf(
   plan: Plan,
   search: ChangesSearch,
@@ -52,7 +52,7 @@ export function changesSearch(
   const untilMs = clock.nowMs() + LOOK_MS_MAX
   return {
     sides: run.opened.sides,
-    // The others compare no statements, and their checks take time.
+    // The other oracles do not compare statement results, and their checks are slow.
     oracles: oracles.filter(({ name }) => name === 'differential'),
     settings: { ...settings, signal },
     known: run.known,

@@ -5,7 +5,10 @@ import { bundledVersion } from '../../sides/own-version.js'
 import type { GivenFlags } from '../flags.js'
 import { inOwnFlags } from './own-flags.js'
 
-/** `goldeneye upgrade [file...]`: a replay or a run whose sides are two versions of DuckDB. Gives the exit code. */
+/**
+ * `goldeneye upgrade [file...]`: replays files, or runs generated cases, on two DuckDB versions.
+ * Returns the exit code.
+ */
 export async function upgrade(
   files: readonly string[],
   { from, to = '', duration, seed, speed = true, ...flags }: GivenFlags,
@@ -34,7 +37,10 @@ export async function upgrade(
   return runOnVersions(sides, () => replay(files, { ...flags, ...sides }, { upgrade: { speed } }))
 }
 
-/** Compares the sides, and says so at the end if they were one version. In CI that is no mistake. */
+/**
+ * Runs the comparison and adds a note if both sides had the same version. That is not an error,
+ * because it is normal in CI.
+ */
 async function runOnVersions(
   { reference, subject }: { readonly reference: string; readonly subject: string },
   compare: () => Promise<number>,

@@ -15,7 +15,7 @@ import {
 
 import { CASE_OR_ID, type Verbs } from './verb.js'
 
-/** For what stands between an application and its server. */
+/** Flags of the proxy commands, `record` and `shadow`. */
 const BETWEEN: Flags = {
   '--listen <address>': { says: 'where the application connects', usual: '127.0.0.1:6543' },
   '--cert <file>': 'a certificate in PEM, to offer TLS to the application',
@@ -216,7 +216,7 @@ export const CASES: Verbs = {
   },
 }
 
-/** Reports a mistake before the modules of a search are loaded, which takes the most time. */
+/** Validates the flags early, before the slow import of the `run` modules. */
 async function checkFlags(options: TargetFlags & SearchFlags): Promise<void> {
   const { resolveSearch, resolveSides } = await import('../../../config/settings.js')
   resolveSearch(options, resolveSides(options).config)

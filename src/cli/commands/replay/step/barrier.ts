@@ -2,13 +2,16 @@ export type SideName = 'reference' | 'subject'
 
 const SIDES: readonly SideName[] = ['reference', 'subject']
 
-/** Makes both sides wait for each other, calls `act`, and lets both go on. A side that has left is not waited for. */
+/**
+ * Blocks until both sides arrive, calls `act`, then releases both. Does not wait for a side that
+ * has left.
+ */
 export class Barrier<T> {
   private readonly here = new Map<SideName, T>()
   private readonly gone = new Set<SideName>()
   private waiting: ((passed: Promise<void>) => void)[] = []
 
-  /** `act` is called once each time that both sides have arrived. Both get the error that it throws. */
+  /** `act` is called each time both sides have arrived. If it throws, both sides get the error. */
   constructor(private readonly act: (all: ReadonlyMap<SideName, T>) => Promise<void>) {}
 
   arrive(side: SideName, what: T): Promise<void> {

@@ -10,14 +10,14 @@ import { stepText } from '../../../../triage/steps-shown.js'
 export interface StepPosition {
   readonly name: string
   readonly line: number | undefined
-  /** The position of the next step, from 0; at the end it equals `count`. */
+  /** The 0-based index of the next step. Equals `count` after the last step. */
   readonly index: number
   readonly count: number
 }
 
 const INDENT = '    '
 
-/** Such as `corpus/x.case.sql:7: step 3 of 12`, and what will be sent. */
+/** Formats a header such as `corpus/x.case.sql:7: step 3 of 12`, followed by the step that will be sent. */
 export function nextText({ name, line, index, count }: StepPosition, step: Step | undefined) {
   const where = `${visible(name)}${line === undefined || !step ? '' : `:${line}`}`
   if (!step) return [`${where}: the end, everything is still there`]

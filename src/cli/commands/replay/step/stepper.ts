@@ -13,13 +13,13 @@ export interface StepperOptions {
   readonly dialogue: Dialogue
   readonly oracles: readonly Oracle[]
   readonly profile: Profile
-  /** Gives a new folder at each call, for a copy of state that no other program can reach. */
+  /** Returns a new folder on each call, to save a copy of state that no external client can reach. */
   readonly newFolder: () => string
 }
 
 const KEYS = 'Enter next · c to the end · ? shells · q quit'
 
-/** Takes a person through a case: both sides wait before each step, and at the end. */
+/** Steps through a case interactively: both sides pause before each step and after the last one. */
 export class Stepper {
   private readonly meeting = new Barrier<ExecutionState>((moments) => this.stop(moments))
   private isFree = false

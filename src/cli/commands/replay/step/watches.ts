@@ -14,7 +14,7 @@ export interface InspectionFlags {
   readonly keep: boolean
 }
 
-/** The hooks for the execution of one case, and what they kept. Whoever opens it has to close it. */
+/** The execution hooks for one case, and the state that they kept. The caller must close it. */
 export interface InspectionObservers {
   readonly watches: Readonly<Record<SideName, ExecutionObserver>>
   readonly kept: ReadonlyMap<SideName, Kept>
@@ -72,7 +72,7 @@ function keeper(
   }
 }
 
-/** Shows how far the subject is, because it is usually the slower side. */
+/** Shows the subject's progress, because it is usually the slower side. */
 function progress({ name, loaded }: NamedCase, { record }: ReplayRun): ExecutionObserver['before'] {
   const { length } = loaded.case.plan.steps
   return ({ records }) => {
@@ -86,7 +86,7 @@ export interface InspectionPlace {
   readonly isTerminal: boolean
 }
 
-/** Whether this command starts a lab of its own, which ends with it. */
+/** Whether this command starts its own lab, which stops when the command exits. */
 export function hasOwnLab({ reference, subject }: InspectionPlace['specs']): boolean {
   return reference.kind === 'lab' || subject.kind === 'lab'
 }
