@@ -6,7 +6,7 @@ import { goldeneye, newPlace } from './cli.js'
 const TIMEOUT = { timeout: 600_000 }
 
 test(
-  'a job is green once the findings of one run are accepted, until there is another fault',
+  'a job passes once its findings are marked as known, and fails for a new bug',
   TIMEOUT,
   async () => {
     const place = newPlace()
@@ -64,7 +64,7 @@ SELECT string_agg(c::VARCHAR, ',' ORDER BY c) FROM t;
 `
 
 test(
-  'an accepted write is accepted in other files, and another write is not',
+  'a known wrong write is also accepted in other files, but a different write is not',
   TIMEOUT,
   async () => {
     const place = newPlace()

@@ -52,12 +52,12 @@ test.each([
   [['lab', 'up', '--directory', '/dev/null'], 'a lab cannot live in /dev/null', '--directory'],
   [['lab', 'kill'], 'lab kill needs a node', 'goldeneye lab kill n2'],
   [['lab', 'status'], 'no lab is up', 'goldeneye lab up'],
-])('%j', async (args, says, next) => {
+])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
   expectMistake(place, await goldeneye(place, args), { says, next })
 })
 
-test('no arguments: the help, and no mistake', async () => {
+test('prints the help and exits 0 without arguments', async () => {
   const place = newPlace()
   const { code, stdout, stderr } = await goldeneye(place, [])
   expect(code).toBe(0)
@@ -73,20 +73,20 @@ test.each([
   ['bad.case.sql', '-- goldeneye case 1\n-- @sesion a\nSELECT 1;', ':2: @sesion', 'Known are'],
   ['line.jsonl', '{"kind":"prepare"\n', 'line.jsonl:1: this line is no JSON', 'JSON object'],
   ['kind.jsonl', '{"kind":"dance","sql":"SELECT 1"}\n', 'kind "dance" is not known', ''],
-])('replay of %s', async (name, text, says, next) => {
+])('replay rejects %s', async (name, text, says, next) => {
   const place = newPlace()
   writeFileSync(join(place.folder, name), text)
   expectMistake(place, await goldeneye(place, ['replay', name]), { says, next })
 })
 
-test('a folder for temporary files that is not there', async () => {
+test('a missing temporary folder is a usage error', async () => {
   const place = newPlace()
   const args = ['run', 'types', '--cases', '1', '--subject', 'duckdb']
   const ended = await goldeneye(place, args, { TMPDIR: join(place.folder, 'none') })
   expectMistake(place, ended, { says: 'no folder for temporary files', next: 'set TMPDIR' })
 })
 
-test('replay of a folder without cases', async () => {
+test('replay rejects a folder without cases', async () => {
   const place = newPlace()
   mkdirSync(join(place.folder, 'cases'))
   const ended = await goldeneye(place, ['replay', 'cases'])
@@ -97,7 +97,7 @@ test.each([
   ['{"cases": 5,\n "seed" "1"}', 'is no JSON (line 2)'],
   ['{"cases": "many"}', 'is no valid config: cases: '],
   ['{"subject": "prod"}', '"prod" is no target'],
-])('config %s', async (text, says) => {
+])('rejects the config %s', async (text, says) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'goldeneye.config.json'), text)
   expectMistake(place, await goldeneye(place, ['run']), { says, next: '' })
@@ -109,7 +109,7 @@ test.each([
   ['a file', 'file', 'a part of the path is a file'],
   ['below a file', 'file/reports', 'a part of the path is a file'],
   ['a place where nothing can be made', '/proc/goldeneye/reports', 'no folder can be made there'],
-])('an output folder that is %s', async (_, out, says) => {
+])('rejects an output folder that is %s', async (_, out, says) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'file'), 'mine')
   const ended = await goldeneye(place, ['run', '--cases', '1', '--out', out, ...ON_ITSELF])
@@ -118,7 +118,7 @@ test.each([
   expect(readdirSync(place.folder).sort()).toEqual(['file', 'tmp'])
 })
 
-test('reduce: a case that agrees, and an output that is there', async () => {
+test('reduce exits 3 for a case that agrees, and does not overwrite existing files', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'agrees.sql'), 'SELECT 1;')
   const agreed = await goldeneye(place, ['reduce', 'agrees.sql', ...ON_ITSELF])
@@ -133,7 +133,7 @@ test('reduce: a case that agrees, and an output that is there', async () => {
   expect(readFileSync(join(place.folder, 'agrees.sql'), 'utf8')).toBe('SELECT 1;')
 })
 
-test('reduce: a secret that is not set is named, with its line', async () => {
+test('reduce names a missing secret and its line', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'secret.sql'), "SELECT 1;\nSELECT '${secret:key}';\n")
   const ended = await goldeneye(place, ['reduce', 'secret.sql'])
@@ -141,7 +141,7 @@ test('reduce: a secret that is not set is named, with its line', async () => {
   expectMistake(place, ended, { says: 'secret.sql:2: the secret key is not set', next })
 })
 
-test('report: a run again from its events, and from events that were damaged', async () => {
+test('report regenerates reports from the event log, and rejects a damaged log', async () => {
   const place = newPlace()
   const ran = await goldeneye(place, [
     'run',

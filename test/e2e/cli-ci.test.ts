@@ -10,7 +10,7 @@ const ROOT = join(import.meta.dirname, '../..')
 
 const TIMEOUT = { timeout: 600_000 }
 
-/** Runs commands as the shell of a job does, up to the first that fails. */
+/** Runs commands like a CI shell does, stopping at the first failure. */
 function job(
   place: Place,
   commands: readonly string[],
@@ -30,7 +30,7 @@ function linesOf(file: string, line: RegExp): readonly string[] {
 }
 
 test(
-  "the GitHub action's own steps: red for a fault, green where the baseline has it",
+  'the GitHub action fails for a bug, and passes if the baseline has it too',
   TIMEOUT,
   async () => {
     const place = newPlace()
@@ -99,7 +99,7 @@ test('the GitLab template merges the code quality reports of several runs', asyn
   expect((await job(place, [...merge, `cat ${file}`], {})).stdout).toBe('["2026-a","2026-b"]\n')
 })
 
-test("the GitLab template's own script, and the files that its job keeps", TIMEOUT, async () => {
+test('the GitLab template runs and writes its declared artifacts', TIMEOUT, async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a $(session).sql'), 'SELECT 1 AS one;\n')
   mkdirSync(join(place.folder, 'node_modules/.bin'), { recursive: true })
@@ -114,7 +114,10 @@ test("the GitLab template's own script, and the files that its job keeps", TIMEO
   expect([ran.code, ran.stderr]).toEqual([0, expect.not.stringContaining('rror')])
 })
 
-/** One fault shows in an answer and, behind that, in the state: as the text of the view. */
+/**
+ * One bug causes a result mismatch, which masks a second mismatch in the final state: the text of
+ * the view.
+ */
 const CONFIG = `
 import { defineWorkload, newScript, planFrom, send, story } from '${ROOT}/dist/src/index.js'
 const act = (script) => {
@@ -141,13 +144,13 @@ function placeWithConfig(): Place {
   return place
 }
 
-/** A process keeps the workloads of a config file. */
+/** Runs in a fresh process, because a process keeps the workloads that a config file added. */
 const alone = (place: Place, args: readonly string[]) => start(place, args).ended
 
 const RUN = ['run', '--config', 'goldeneye.config.mjs', '--seed', '1', '--cases', '1']
 
 test(
-  'a run is green with the same run as its baseline, also for what a finding hid there',
+  'a run passes with an identical run as its baseline, including mismatches that a finding masked',
   TIMEOUT,
   async () => {
     const place = placeWithConfig()
@@ -157,13 +160,13 @@ test(
   },
 )
 
-test('a run that goes on is not its own baseline', TIMEOUT, async () => {
+test('a resumed run does not use itself as its baseline', TIMEOUT, async () => {
   const place = placeWithConfig()
   expect((await alone(place, [...RUN, '--subject', 'duckdb'])).code).toBe(0)
   const command = [...RUN, '--baseline', 'reports']
   expect((await alone(place, command)).code).toBe(1)
   const log = join(runsIn(join(place.folder, 'reports')).at(-1) ?? '', 'events.ndjson')
-  // As if it were killed right behind its finding.
+  // Truncate the log as if the run was killed right after its finding.
   writeFileSync(log, readFileSync(log, 'utf8').replace(/(?<="finding-closed".*\n)[\s\S]*/, ''))
   const resumed = await alone(place, [...command, '--resume'])
   expect([resumed.code, resumed.stdout]).toEqual([
@@ -172,7 +175,7 @@ test('a run that goes on is not its own baseline', TIMEOUT, async () => {
   ])
 })
 
-test.each(['merge', 'history'])('report %s refuses a file', async (verb) => {
+test.each(['merge', 'history'])('report %s rejects a file in place of a folder', async (verb) => {
   const { code, stderr } = await alone(placeWithConfig(), ['report', verb, 'goldeneye.config.mjs'])
   expect([code, stderr]).toEqual([2, expect.stringContaining('there are no runs')])
 })

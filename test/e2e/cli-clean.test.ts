@@ -16,12 +16,12 @@ import { expectMistake, goldeneye, newPlace, type Place, type Running, start } f
 interface Endpoint {
   readonly url: string
   readonly profile: string
-  /** A statement that goes on until its client is gone. */
+  /** A statement that runs until its client disconnects. */
   readonly endless: string
   readonly ask: (sql: string) => Promise<readonly string[]>
 }
 
-/** The first column of what is answered. */
+/** Connects, and returns a function that runs a query and returns its first column. */
 async function connected(url: string): Promise<Endpoint['ask']> {
   const client = new Client({ connectionString: url })
   // A test may stop the server.
@@ -36,14 +36,17 @@ async function connected(url: string): Promise<Endpoint['ask']> {
 
 const NAMES = "SELECT schema_name FROM information_schema.schemata WHERE schema_name LIKE 'golden%'"
 
-/** DuckDB needs hours for it. */
+/** Takes DuckDB hours to run. */
 const ENDLESS =
   'SELECT count(*) FROM range(100000000) a, range(100000) b WHERE (a.range * b.range) % 7 = 3'
 
 const IN_MID_CASE =
   "SELECT table_schema FROM information_schema.tables WHERE table_name = 't' AND table_schema LIKE 'golden%'"
 
-/** A run in the midst of a case, and the schema that it has on the endpoint meanwhile. */
+/**
+ * Starts a run and waits until it is in the middle of a case. Returns the process and its schema on
+ * the endpoint.
+ */
 async function inMidCase(place: Place, { url, profile, endless, ask }: Endpoint) {
   const before = await ask(IN_MID_CASE)
   writeFileSync(join(place.folder, 'endless.sql'), `CREATE TABLE t (i INTEGER);\n${endless};\n`)
@@ -61,7 +64,7 @@ async function expectRunning({ ended, printed }: Running): Promise<void> {
   if (isOver) throw new Error(`it has ended:\n${printed()}`)
 }
 
-/** Two runs and five commands, on a machine that may have much else to do. */
+/** Enough for two runs and five commands on a busy machine. */
 const TIMEOUT_MS = 600_000
 
 const EARLIER = 'goldeneye_3fa9b2_c1'
@@ -102,7 +105,7 @@ async function expectOnlyTheDead(endpoint: Endpoint): Promise<void> {
   await expectRunning(alive.running)
 }
 
-test('a lab: what a killed run has left goes, and nothing else', {
+test('on the lab, removes only the leftovers of a killed run', {
   timeout: TIMEOUT_MS,
 }, async () => {
   const lab = await startLab({ nodes: 2 })
@@ -113,7 +116,7 @@ test('a lab: what a killed run has left goes, and nothing else', {
   await expectOnlyTheDead({ url, profile: 'lab', endless: ENDLESS, ask })
 })
 
-test('an endpoint that goes away in mid-run: the command that cleans it is named once', {
+test('prints the clean command once if the endpoint goes down during a run', {
   timeout: TIMEOUT_MS,
 }, async () => {
   const lab = await startLab({ nodes: 1 })
@@ -131,14 +134,14 @@ if (found.kind === 'none') {
   process.stderr.write(`SKIPPED: clean on PostgreSQL; ${found.reason}\n`)
   test.skip(`clean on PostgreSQL: ${found.reason}`)
 } else {
-  describe('a PostgreSQL', () => {
+  describe('PostgreSQL', () => {
     let cluster: PostgresCluster
     beforeAll(async () => {
       cluster = await startPostgresCluster({ programs: found, standbys: 0, replication: 'async' })
     })
     afterAll(() => cluster.stop())
 
-    test('what a killed run has left goes, and nothing else', { timeout: TIMEOUT_MS }, async () => {
+    test('removes only the leftovers of a killed run', { timeout: TIMEOUT_MS }, async () => {
       const [{ user, host, port, database, password }] = cluster.endpoints
       const url = `postgres://${user}:${password ?? ''}@${host}:${port}/${database}`
       const endless = 'SELECT 1 FROM pg_sleep(3600)'
@@ -147,7 +150,7 @@ if (found.kind === 'none') {
   })
 }
 
-test('nothing there, and folders for database files', async () => {
+test('reports an endpoint without leftovers, and removes leftover database folders', async () => {
   const { port } = await startServer()
   const place = newPlace()
   const args = ['clean', '--subject', `postgres://u@127.0.0.1:${port}/db`]
@@ -161,7 +164,7 @@ test('nothing there, and folders for database files', async () => {
   expect(readdirSync(files)).toEqual(['goldeneye_notes'])
 })
 
-test('without an endpoint that stays there is nothing to clean', async () => {
+test('rejects a missing or temporary subject, and an invalid --older-than', async () => {
   const next = 'goldeneye clean --subject postgres://'
   const place = newPlace()
   expectMistake(place, await goldeneye(place, ['clean']), { says: 'nobody said which', next })
@@ -174,7 +177,7 @@ test('without an endpoint that stays there is nothing to clean', async () => {
   })
 })
 
-test('names say when they were made and by which run, and a name of a user is none of ours', () => {
+test('scope names encode their creation time and run, and other names are not mistaken for them', () => {
   const name = scopeName({ madeMs: 1_800_000_059_999, run: '00ff00', count: 12 })
   const scope = { scope: name, madeMs: 1_800_000_000_000, run: '00ff00' }
   expect(readOwnName(name)).toEqual(scope)

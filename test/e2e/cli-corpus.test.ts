@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { goldeneye, newPlace } from './cli.js'
 
-/** What a case can see of this setting is a difference that is always there. */
+/** A case that reads a perturbed setting always produces a mismatch. */
 const PERTURBED = ['--subject', 'duckdb:perturbed=paths', '--reduce-budget', '0']
 const DIFFERS = `CREATE TABLE t (i INTEGER);
 INSERT INTO t VALUES (1);
 SELECT i, current_setting('nested_loop_join_threshold')::VARCHAR AS n FROM t;
 `
 
-test('a finding is kept, is red while it differs, and is told when it is mended', async () => {
+test('a finding in the corpus fails while it reproduces, and is reported once it is fixed', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'session.sql'), DIFFERS)
   const found = await goldeneye(place, ['replay', 'session.sql', ...PERTURBED])

@@ -6,7 +6,7 @@ import { startServer } from '../unit/targets/lab-server.js'
 import { type Event, eventsOf, goldeneye, newPlace, type Place, start, until } from './cli.js'
 import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
-/** A statement of the workload, and none of the first questions. */
+/** Matches a workload statement, but none of the initial probes. */
 const INSERT = /INSERT INTO \S*\bt0\b/
 
 const SEARCH = [
@@ -14,14 +14,14 @@ const SEARCH = [
   ...['--reduce-budget', '2s', '--wait', '1s'],
 ]
 
-/** For a server that comes back, however busy the machine is. */
+/** Long enough for a server to come back, even on a busy machine. */
 const PATIENT = ['--wait', '5m']
 
 function ofType(place: Place, type: string) {
   return eventsOf(place).filter((event) => event.type === type)
 }
 
-test('a server that ends at a statement and stays away: a finding with that statement', {
+test('reports the statement at which a server crashes and stays down', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -34,7 +34,7 @@ test('a server that ends at a statement and stays away: a finding with that stat
   expect(ofType(place, 'finding-closed')).toHaveLength(1)
 })
 
-test('a server that ends in a replay without a reference', { timeout: 900_000 }, async () => {
+test('reports a server crash in a replay without a reference', { timeout: 900_000 }, async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a.sql'), 'SELECT 1;\nSELECT 42;\n')
   const server = await unrulyServer({ does: 'ends', at: /SELECT 42/ })
@@ -44,7 +44,7 @@ test('a server that ends in a replay without a reference', { timeout: 900_000 },
   expect(stdout).toMatch(/crash · the server is lost at SELECT 42 after SELECT 1\n +a\.sql:2 /)
 })
 
-/** In DuckDB 1.5.6 the ALTER is an internal error, after which the database answers nothing. */
+/** In DuckDB 1.5.6, the ALTER causes an internal error that invalidates the database. */
 const INVALIDATING = `CREATE TABLE t (v VARIANT);
 INSERT INTO t VALUES (1);
 INSERT INTO t VALUES (2);
@@ -52,7 +52,7 @@ ALTER TABLE t ADD COLUMN l INTEGER[] DEFAULT [0];
 SELECT * FROM t;
 `
 
-test('a server whose database is invalidated: a finding with that statement, and a case to run again', {
+test('reports the statement that invalidates the database, with a case that reproduces it', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -91,7 +91,7 @@ test('a case that crashes the reference is reported as upstream and not sent', {
   expect(ofType(place, 'target-lost')).toEqual([])
 })
 
-test('a server that ends at a statement and comes back: confirmed, and made smaller', {
+test('confirms and reduces a crash if the server comes back', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -103,14 +103,14 @@ test('a server that ends at a statement and comes back: confirmed, and made smal
   expect(closed?.case).toContain('INSERT INTO ${db:store}.main.t0')
 })
 
-/** The last statement of its small question, so that only goldeneye's own statements come after it. */
+/** The last statement of a smoke check, so that only goldeneye's own statements follow it. */
 const LAST_OF_CASE = /SELECT 4\0/
 
 test.each([
   ['stays away', [], undefined, /crash · the server is lost after SELECT 4\b/],
   ['comes back', PATIENT, 100, /✗ \S+ +crash · .* after SELECT 4\b/],
 ])(
-  'a server that ends after an answer and %s: the finding names that statement',
+  'names the statement if a server crashes after responding to it and %s',
   {
     timeout: 900_000,
   },
@@ -132,7 +132,7 @@ test.each([
   },
 )
 
-test('a server that ends after the last answer of a file: a finding with that line', async () => {
+test('reports the line if a server crashes after the last response of a file', async () => {
   const place = newPlace()
   const header = '-- goldeneye case 1\n-- finding: GE-00000000   oracle: differential   kind: crash'
   writeFileSync(join(place.folder, 'a.sql'), `${header}\nSELECT 4;\n`)
@@ -144,7 +144,7 @@ test('a server that ends after the last answer of a file: a finding with that li
   expect(code).toBe(1)
 })
 
-test('a server that ends some statements after an answer: one id for any victim, and no other crash is accepted with it', {
+test('a delayed crash has the same id whichever statement it hits, and accepting it hides no other crash', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -168,7 +168,7 @@ test('a server that ends some statements after an answer: one id for any victim,
   expect((await replayed({ does: 'ends', at: /SELECT 77/ }, 'SELECT 77')).code).toBe(1)
 })
 
-test('a statement that is never answered, where the reference answers it', {
+test('reports a hang if only the reference responds to a statement', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -180,7 +180,7 @@ test('a statement that is never answered, where the reference answers it', {
   expect(closed).toMatchObject({ status: 'confirmed', mismatch: { mismatch: 'hang' } })
 })
 
-test('an endpoint that says nothing more from one statement on', {
+test('reports a hang if an endpoint stops responding altogether', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -197,7 +197,7 @@ test.each([
   ['the setting of the time zone', /SET TimeZone/],
   ['a question of the probe', /pg_lsn|VALUES \(1\) RETURNING/],
   ['what both sides are asked', /duckdb_settings/],
-])('a server that ends for good at %s', async (_, at) => {
+])('reports a permanent crash during startup, at %s', async (_, at) => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at })
   const { code, stderr } = await goldeneye(place, [...SEARCH, '--subject', server.url])
@@ -208,7 +208,7 @@ test.each([
   expect(ofType(place, 'finding-closed')).toHaveLength(1)
 })
 
-test('a server that ends at a question of the probe, and a command that starts it again', {
+test('confirms a crash during the probe with --restart', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -223,7 +223,7 @@ test('a server that ends at a question of the probe, and a command that starts i
   expect(closed?.case).toContain('RETURNING')
 })
 
-test('a server that listens and serves nobody after a question of the probe is restarted', {
+test('restarts a server that is listening but unresponsive after a probe statement', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -245,7 +245,7 @@ test('a server that listens and serves nobody after a question of the probe is r
 
 const ENDS_AT_42 = 'CREATE TABLE t AS SELECT 1 AS i;\nSELECT i FROM t;\nSELECT i + 42 FROM t;\n'
 
-/** The arguments for a server that ends at each 42, and for a command that starts it again. */
+/** Starts a server that crashes at every `+ 42`, and returns it with the arguments that restart it. */
 async function restartedAt42({ folder }: Place, before = 'true') {
   writeFileSync(join(folder, 'a.sql'), ENDS_AT_42)
   const backWithFile = join(folder, 'start')
@@ -271,7 +271,7 @@ test('replay confirms a crash with --restart, and leaves the server up and clean
   expect(left.rows).toEqual([])
 })
 
-test('after SIGINT during a restart, replay does not end the server again', {
+test('after SIGINT during a restart, replay does not crash the server again', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -288,7 +288,7 @@ test('after SIGINT during a restart, replay does not end the server again', {
   expect(ofType(place, 'finding-closed').filter(isCrash)).toHaveLength(1)
 })
 
-test('reduce makes a crash smaller with --restart', { timeout: 900_000 }, async () => {
+test('reduce minimizes a crash with --restart', { timeout: 900_000 }, async () => {
   const place = newPlace()
   const { args } = await restartedAt42(place)
   const { code, stdout } = await goldeneye(place, [
@@ -303,7 +303,7 @@ test('reduce makes a crash smaller with --restart', { timeout: 900_000 }, async 
   expect(stdout).not.toContain('CREATE TABLE')
 })
 
-test('a command of --restart that does not help is named as the next thing to look at', {
+test('points to the --restart command if it fails', {
   timeout: 900_000,
 }, async () => {
   const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/ })
@@ -316,7 +316,7 @@ test('a command of --restart that does not help is named as the next thing to lo
 test.each([
   ['answers late', INSERT, 'answers late'],
   ['sends errors without SQLSTATE', /SET search_path|SELECT version/, 'has no SQLSTATE'],
-] as const)('an endpoint that %s is a finding', async (does, at, says) => {
+] as const)('reports an endpoint that %s', async (does, at, says) => {
   const place = newPlace()
   const server = await unrulyServer({ does, at })
   const { code, stdout, stderr } = await goldeneye(place, [...SEARCH, '--subject', server.url])
@@ -325,7 +325,10 @@ test.each([
   expect(stdout).toContain(says)
 })
 
-/** Each run of the first case sends the one once. Only a reduction leaves out the name of the column. */
+/**
+ * The first pattern is sent once per run of the case. The second, without the column alias, appears
+ * only during reduction.
+ */
 const PHASES = [
   ['confirmation', { at: /SELECT 'x'::INTEGER AS x/, fromTime: 2 }],
   ['reduction', { at: /SELECT 'x'::INTEGER(?! AS)/ }],
@@ -348,7 +351,10 @@ const plan = () =>
 export default { workloads: [defineWorkload({ name: 'one-error', plan })] }
 `
 
-/** Runs a fixed case, so that the test does not depend on what a generator draws. The reduction ends with the server. */
+/**
+ * Runs a fixed case, so that the test does not depend on a generator. The reduction stops when the
+ * server exits.
+ */
 function runOneError(place: Place, args: readonly string[]) {
   writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
   const run = ['run', 'one-error', '--config', 'goldeneye.config.mjs', ...SEARCH.slice(2)]
@@ -356,7 +362,7 @@ function runOneError(place: Place, args: readonly string[]) {
 }
 
 test.each(PHASES)(
-  'a server that ends for good in the %s of another finding',
+  'reports a permanent crash during the %s of another finding',
   {
     timeout: 900_000,
   },
@@ -371,7 +377,7 @@ test.each(PHASES)(
 )
 
 test.each(PHASES)(
-  'a server that ends in the %s of another finding, and a command that starts it again',
+  'confirms a crash during the %s of another finding with --restart',
   {
     timeout: 900_000,
   },

@@ -9,7 +9,7 @@ import {
 
 const INSERT = /INSERT INTO \S*\bt0\b/
 
-/** Far more than the run may take: a busy machine is no failure, a run that goes on without end is one. */
+/** Generous, so that a busy machine passes and only a run that never ends fails. */
 const TIMEOUT = { timeout: 600_000 }
 
 const MANNERS: readonly Manner[] = [
@@ -20,7 +20,7 @@ const MANNERS: readonly Manner[] = [
 ]
 
 test.each(MANNERS)(
-  'in the middle of a case an endpoint %s: the run ends in time',
+  'a run ends on time if, in the middle of a case, the endpoint %s',
   TIMEOUT,
   async (does) => {
     const server = await unrulyServer({ does, at: INSERT })
@@ -31,7 +31,7 @@ test.each(MANNERS)(
   },
 )
 
-/** A busy machine takes longer for the way to the statement. */
+/** Doubles the duration until the run reaches the trigger statement, which takes longer on a busy machine. */
 async function runUntilMet(server: UnrulyServer) {
   for (let seconds = 2; ; seconds *= 2) {
     const place = newPlace()
@@ -45,7 +45,10 @@ const LOGIN = /\0user\0/
 const QUERY = /^Q/
 const ANYTHING = /^/
 
-/** What servers do to a client from the start: at its first bytes, at the login, or at the first statement. */
+/**
+ * Servers that misbehave from the start: at the client's first bytes, at the login, or at the first
+ * statement.
+ */
 const FROM_THE_START: readonly UnrulyOptions[] = [
   { does: 'closes its half', at: ANYTHING },
   { does: 'closes its half', at: LOGIN },
@@ -62,10 +65,10 @@ const FROM_THE_START: readonly UnrulyOptions[] = [
   { does: 'rows without end', at: QUERY },
 ]
 
-/** In the end it answers, so only --duration ends what is asked there. */
+/** This server responds eventually, so only --duration can cut the run short. */
 const SLOW: UnrulyOptions = { does: 'drips', at: QUERY }
 
-/** Far more than a run of two seconds and its closing take, and far less than a wait without a limit. */
+/** Far more than a two-second run needs, including cleanup, but far less than an unbounded wait. */
 const LAST_HEARD_MS_MAX = 180_000
 
 test.each([
@@ -73,13 +76,13 @@ test.each([
   { command: 'clean', servers: FROM_THE_START },
   { command: 'probe types', servers: FROM_THE_START },
 ])(
-  'whatever an endpoint does from the start, $command ends by itself and says why',
+  '$command exits and names the endpoint if that misbehaves from the start',
   TIMEOUT,
   async ({ command, servers }) => {
     const startedMs = Date.now()
     const endings = servers.map(async ({ does, at }) => {
       const server = await unrulyServer({ does, at })
-      // A process of its own: only that shows whether a socket keeps it from ending.
+      // Only a separate process shows whether an open socket prevents the exit.
       const running = start(newPlace(), [...command.split(' '), '--subject', server.url])
       const { code, stdout, stderr } = await running.ended
       expect(stderr, does).not.toMatch(/\n\s+at /)
@@ -91,7 +94,7 @@ test.each([
   },
 )
 
-test('SIGTERM while an endpoint says nothing: the reports are written', TIMEOUT, async () => {
+test('writes the reports on SIGTERM while the endpoint is unresponsive', TIMEOUT, async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'falls silent', at: INSERT })
   const args = ['run', 'typed-mutations', '--seed', '1', '--duration', '10m']

@@ -14,10 +14,10 @@ import {
 import { duckdbChildren, labNodes, type Process } from './processes.js'
 
 const CASES = 9
-/** Cases that take about a second each: there is time to kill a process, and the run goes on for some time after it. */
+/** Each case takes about a second, which leaves time to kill a process well before the run ends. */
 const RUN = ['run', 'typed-mutations', 'protocol-states', 'queries', 'attach-storm', '--seed', '1']
 
-/** Every case was run, nothing that a death brought about became a finding, and the last word says why. */
+/** Asserts that every case ran, that the kill caused no finding, and that the last event gives a reason. */
 function expectWentOn(place: Place, code: number): void {
   const events = eventsOf(place)
   const of = (type: string) => events.filter((event) => event.type === type)
@@ -42,7 +42,7 @@ function incidents(place: Place, kind: string): readonly Event[] {
   return eventsOf(place).filter((event) => event.type === 'incident' && event.kind === kind)
 }
 
-test('kill -9 of the reference in mid-run: it is replaced, and the run goes on', async () => {
+test('replaces the reference after kill -9 and continues the run', async () => {
   const place = newPlace()
   const args = [...RUN, '--cases', `${CASES}`, '--subject', 'duckdb']
   const running = start(place, args)
@@ -58,16 +58,16 @@ test('kill -9 of the reference in mid-run: it is replaced, and the run goes on',
   expect(stdout).toContain('the process died of SIGKILL')
 })
 
-test('kill -9 of the leader and then of a follower: they are started again, the run goes on', async () => {
+test('restarts the leader and then a follower after kill -9, and continues the run', async () => {
   const place = newPlace()
   const args = [...RUN, '--cases', `${CASES}`, '--subject', 'lab']
   const running = start(place, args)
   await untilCases(place, running, 1)
-  // The nodes of a new lab have the same log, and then the first one leads.
+  // The nodes of a new lab have identical logs, so the first one is the leader.
   const [leader] = labNodes(running.pid)
   kill(leader)
   await until(running, () => incidents(place, 'node-restarted')[0])
-  // Whoever leads now, the one that has just come back does not.
+  // The node that has just restarted cannot be the leader.
   const follower = labNodes(running.pid).at(-1)
   kill(follower)
   const { code, stdout } = await running.ended
@@ -79,7 +79,7 @@ test('kill -9 of the leader and then of a follower: they are started again, the 
   expect(stdout).toContain('node n1 was started again')
 })
 
-/** Where the signal comes too late, the replay is begun again. */
+/** Kills a replay during triage. Retries if the signal arrives too late. */
 async function killedAtMismatch(): Promise<Place> {
   const place = newPlace()
   writeFileSync(join(place.folder, 'blob.sql'), "SELECT 'a'::BLOB;\n")
@@ -90,7 +90,7 @@ async function killedAtMismatch(): Promise<Place> {
   return eventsOf(place).some(({ type }) => type === 'finding-closed') ? killedAtMismatch() : place
 }
 
-test('kill -9 of a replay that looks into a mismatch: the report says what was seen', async () => {
+test('reports the logged mismatch after kill -9 of a replay during triage', async () => {
   const place = await killedAtMismatch()
   const { stdout, code } = await start(place, ['report', runFolder(place) ?? '']).ended
   expect(code).toBe(0)

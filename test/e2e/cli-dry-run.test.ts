@@ -7,20 +7,20 @@ import { statementsOf } from '../../src/model/plan.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectMistake, goldeneye, newPlace } from './cli.js'
 
-/** Nothing listens there: a connection would be a mistake with exit code 2. */
+/** Nothing listens here, so any attempt to connect would exit with code 2. */
 const NOWHERE = 'postgres://u:wr0ng-horse@127.0.0.1:1/db'
 
-/** The names of scopes differ from run to run. */
+/** Replaces scope names, which differ from run to run. */
 function withoutScope(text: string): string {
   return text.replaceAll(/goldeneye_[0-9a-z]{5}_[0-9a-f]{6}_c\d+/g, 'SCOPE')
 }
 
-/** Cases as they were printed, each with the lines behind it. */
+/** Splits the output into cases, each with the lines that follow it. */
 function casesIn(stdout: string): readonly string[] {
   return stdout.split(/^(?=-- goldeneye case 1$)/m)
 }
 
-/** What a client says through it, in one text. */
+/** Starts a proxy that records everything that clients send. */
 async function listener(port: number): Promise<{ port: number; heard: () => string }> {
   const heard: Buffer[] = []
   const server = createServer((client) => {
@@ -54,7 +54,7 @@ test('prints the statements that a run with the same seed sends', {
   expect(missing).toEqual([])
 })
 
-test('a case of each workload, without a connection, a file or a password', async () => {
+test('prints one case per workload without connecting, writing files or showing the password', async () => {
   const place = newPlace()
   const args = ['run', 'queries', 'types', '--subject', NOWHERE, '--dry-run', '--seed', '1']
   const { code, stdout, stderr } = await goldeneye(place, args)
@@ -71,7 +71,7 @@ test('a case of each workload, without a connection, a file or a password', asyn
   expect(readdirSync(place.temporary)).toEqual([])
 })
 
-test('clients are counted, and mistakes are those of a run', async () => {
+test('counts concurrent clients, and reports the same usage errors as a real run', async () => {
   const place = newPlace()
   const writers = [
     'run',
@@ -90,7 +90,7 @@ test('clients are counted, and mistakes are those of a run', async () => {
   expectMistake(place, ended, { says: 'there is no workload "typos"', next: 'did you mean types?' })
 })
 
-test('refuses a URL that a run would refuse', async () => {
+test('rejects a URL that a real run would reject', async () => {
   const place = newPlace()
   const ended = await goldeneye(place, [
     'run',
@@ -101,7 +101,7 @@ test('refuses a URL that a run would refuse', async () => {
   expectMistake(place, ended, { says: '"sslmod"', next: 'Did you mean sslmode?' })
 })
 
-test('the small questions are shown where a run would ask them', async () => {
+test('prints the smoke checks only if a real run would send them', async () => {
   const shown = async (...more: readonly string[]) =>
     (await goldeneye(newPlace(), ['run', ...more, '--dry-run', '--cases', '1'])).stdout
   const all = await shown()

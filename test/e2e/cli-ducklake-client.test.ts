@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { goldeneye, newPlace } from './cli.js'
 
-test('without the extension the workload is left out aloud, and nothing was proved', async () => {
+test('without the extension, the workload is reported as skipped and the run is inconclusive', async () => {
   const place = newPlace()
   for (const name of ['ducklake', 'postgres_scanner']) {
     writeFileSync(join(place.folder, `${name}.duckdb_extension`), 'this is no library')

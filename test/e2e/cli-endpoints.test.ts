@@ -29,12 +29,12 @@ async function expectRefused(port: number, says: string, next: string): Promise<
   expect(stderr).not.toContain(PASSWORD)
 }
 
-test('a port on which nothing listens', async () => {
+test('reports a port on which nothing listens', async () => {
   const [port = 0] = await freePorts(1)
   await expectRefused(port, `Nothing listens on 127.0.0.1:${port}`, 'Start the server')
 })
 
-test('an endpoint that is not there yet is waited for', async () => {
+test('--wait waits for an endpoint that is not up yet', async () => {
   const { port: upstream } = await startServer()
   const server = createServer((socket) => {
     const behind = connect(upstream, '127.0.0.1')
@@ -50,7 +50,7 @@ test('an endpoint that is not there yet is waited for', async () => {
   expect(await running.ended).toMatchObject({ code: 0 })
 })
 
-test('an endpoint that does not come is a mistake when the time is over', async () => {
+test('reports a usage error if the endpoint is not up when --wait expires', async () => {
   const [port = 0] = await freePorts(1)
   const place = newPlace()
   const args = ['run', '--subject', `postgres://u@127.0.0.1:${port}/db`, '--wait', '1s']
@@ -58,17 +58,17 @@ test('an endpoint that does not come is a mistake when the time is over', async 
   expectMistake(place, await goldeneye(place, args), { says, next: 'Start the server' })
 })
 
-test('a wrong password', async () => {
+test('reports a wrong password', async () => {
   const { port } = await startServer(passwordsOf({ u: 'right' }))
   await expectRefused(port, 'refuses the password of user "u"', 'PGPASSWORD')
 })
 
-test('a server that speaks HTTP', async () => {
+test('reports a server that speaks HTTP', async () => {
   const port = await listening(createHttpServer((_, response) => response.end('hello')))
   await expectRefused(port, 'not a PostgreSQL server: it speaks HTTP', 'PostgreSQL protocol')
 })
 
-test('a server that closes the connection at once', async () => {
+test('reports a server that closes the connection immediately', async () => {
   const port = await listening(createServer((socket) => void socket.destroy()))
   await expectRefused(port, 'it closes the connection', 'PostgreSQL protocol')
 })
@@ -77,7 +77,7 @@ test('a server that closes the connection at once', async () => {
 const WELCOME = Buffer.from([0x52, 0, 0, 0, 8, 0, 0, 0, 0, 0x5a, 0, 0, 0, 5, 0x49])
 const SSL_REQUEST_LENGTH = 8
 
-test('a server that closes the connection at the first query', async () => {
+test('reports a server that closes the connection at the first query', async () => {
   const port = await listening(
     createServer((socket) => {
       let isWelcome = false
@@ -93,7 +93,7 @@ test('a server that closes the connection at the first query', async () => {
   await expectRefused(port, 'accepts the login and then does not answer', 'log of the server')
 })
 
-test('a server that says nothing, and one that falls silent after the first answer', async () => {
+test('reports a server that never responds, and one that stops after its first response', async () => {
   const deaf = await listening(
     createServer((socket) => void socket.resume().on('error', () => undefined)),
   )
@@ -109,7 +109,7 @@ test('a server that says nothing, and one that falls silent after the first answ
   ])
 })
 
-test('without a reference the oracle wire judges an endpoint by itself', {
+test('the wire oracle finds a bug without a reference', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()
@@ -130,7 +130,7 @@ test('without a reference the oracle wire judges an endpoint by itself', {
   expect(code).toBe(1)
 })
 
-test('a subject there must be', async () => {
+test('rejects --subject none', async () => {
   const place = newPlace()
   const ended = await goldeneye(place, ['run', '--subject', 'none'])
   expectMistake(place, ended, {

@@ -12,7 +12,7 @@ async function replay(files: Readonly<Record<string, string>>) {
 const logOf = (...statements: readonly string[]) =>
   statements.map((sql) => `2026-12-01 10:00:00.000 UTC [27] LOG:  statement: ${sql}\n`).join('')
 
-test('what drivers and frameworks send is executed, or left out and counted', async () => {
+test('executes typical driver statements, and counts those that it skips', async () => {
   const { code, stdout } = await replay({
     'app.log': logOf(
       'SET standard_conforming_strings = on',
@@ -29,7 +29,7 @@ test('what drivers and frameworks send is executed, or left out and counted', as
   expect(code).toBe(0)
 })
 
-test('files that belong together get the command that joins them', async () => {
+test('suggests joining files that depend on each other', async () => {
   const { code, stdout } = await replay({
     'tables.sql': 'CREATE TABLE ponds (id int);',
     'rows.sql': 'INSERT INTO ponds VALUES (1); SELECT * FROM ponds;',
@@ -38,7 +38,7 @@ test('files that belong together get the command that joins them', async () => {
   expect(code).toBe(3)
 })
 
-test('a test file of errors that it expects is no reason to doubt the endpoint', async () => {
+test('a test file with only expected errors is not inconclusive', async () => {
   const { code } = await replay({ 'errors.test': 'statement error\nSELECT sum(1, 2)\n----\n' })
   expect(code).toBe(0)
 })
@@ -52,7 +52,7 @@ test('reduce shows the statement that fails on both sides', async () => {
 })
 
 test.each(['GRANT ALL ON ponds TO ada', 'SELECT * FROM ponds'])(
-  'BEGIN and COMMIT around `%s` are no evidence',
+  'BEGIN and COMMIT around `%s` do not count as evidence',
   async (sql) => {
     const { code, stdout } = await replay({ 'a.sql': `BEGIN;\n${sql};\nCOMMIT;\n` })
     expect(stdout).toContain('only statements that begin or end a transaction were compared')

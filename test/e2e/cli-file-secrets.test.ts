@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { decodeText } from '../../src/cases/blob.js'
 import { eventsOf, newPlace, runFolder, start } from './cli.js'
 
-/** Every value that ends with a number of three digits is a secret. The last statement shows the fault of the mutant. */
+/** Every value that ends in three digits is a secret. The last statement triggers the mutant's bug. */
 const SCRIPT = `
 CREATE SECRET lake (TYPE s3, KEY_ID 'AKIA/hush-001', SECRET 'S3/hush-002', REGION 'eu-1');
 CREATE SECRET broken (TYPE s3, SECRET 'S3/hush-003', NO_SUCH_OPTION 'hush-004') AND MORE;
@@ -26,7 +26,7 @@ const MUTANT = ['--subject', 'lab:mutant=blob-as-raw-text', '--reduce-budget', '
 test.each([
   ['as it is', []],
   ['with --anonymise', ['--anonymise']],
-])('no secret of a replayed file is written anywhere, %s', async (_, flags) => {
+])('no output contains a secret from a replayed file, %s', async (_, flags) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'session.sql'), SCRIPT)
   const { stdout, stderr, code } = await start(place, [
@@ -44,7 +44,7 @@ test.each([
   for (const text of [stdout, stderr, ...blobs, ...written]) expect(text).not.toMatch(SECRET)
 })
 
-test('the case of a finding says which secret it needs, and runs with it', async () => {
+test('the case of a finding names the secret that it needs, and runs once that is set', async () => {
   const place = newPlace()
   const script = "SET VARIABLE api_token = 'hush-001';\nSELECT getvariable('api_token')::BLOB;\n"
   writeFileSync(join(place.folder, 'session.sql'), script)
@@ -61,7 +61,7 @@ test('the case of a finding says which secret it needs, and runs with it', async
   expect(shown.stdout).not.toMatch(SECRET)
 })
 
-test('an exported case has no secret of its file', async () => {
+test('an exported case contains no secret from its source file', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'session.sql'), SCRIPT)
   for (const format of ['case', 'blob', 'sql']) {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { goldeneye, newPlace } from './cli.js'
 
-test('a gate goes on behind a red group, writes both files, and the next one has the same hashes', async () => {
+test('a gate continues after a failed group, writes both reports, and a rerun shows no changes', async () => {
   const place = newPlace()
   const gates = {
     broken: ['run nothing-of-this-name'],

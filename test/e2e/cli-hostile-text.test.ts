@@ -5,7 +5,7 @@ import { goldeneye, newPlace } from './cli.js'
 
 const CONTROL = /[^\P{Cc}\n]/u
 
-test('neither names of files nor values control a terminal or a job of GitHub', async () => {
+test('file names and values cannot control a terminal or a GitHub Actions job', async () => {
   const place = newPlace()
   const name = 'red\u001b[31m\n::error::name.sql'
   const value = 'x\u009b2J\n::error::value\n##[warning]value'
@@ -21,12 +21,12 @@ test('neither names of files nor values control a terminal or a job of GitHub', 
   for (const { stdout, stderr } of [shown, missing, exported])
     for (const text of [stdout, stderr]) {
       expect(text).not.toMatch(CONTROL)
-      // Its own command has the finding, on one line.
+      // Only goldeneye's own one-line annotation for the finding is allowed.
       expect(text).not.toMatch(/^\s*::(?!error file=)|##\[/m)
     }
 })
 
-test('a case that is passed on has every character as it was', async () => {
+test('a piped export keeps every character unchanged', async () => {
   const place = newPlace()
   const sql = "SELECT '\u001b[31m\n::error::x\t';\n"
   writeFileSync(join(place.folder, 'a.sql'), sql)

@@ -10,7 +10,7 @@ import { unrulyServer } from './unruly-server.js'
 const ONE = ['--seed', '1', '--cases', '1']
 const TWO = ['--seed', '1', '--cases', '2']
 
-/** What happened to the targets beside their answers. */
+/** The details of all logged incidents, one per line. */
 function incidentsOf(place: ReturnType<typeof newPlace>): string {
   return eventsOf(place)
     .filter(({ type }) => type === 'incident')
@@ -18,16 +18,16 @@ function incidentsOf(place: ReturnType<typeof newPlace>): string {
     .join('\n')
 }
 
-test('a server that takes nobody while another client logs in', async () => {
+test('runs on a server that rejects connections while another client logs in', async () => {
   const place = newPlace()
   const subject = await narrowServer('while one logs in')
   const { code, stdout } = await goldeneye(place, ['run', 'queries', ...ONE, '--subject', subject])
-  // A few generated queries fail for some row, on any server.
+  // A few generated queries fail on some row, whatever the server.
   expect(stdout).toMatch(/^0 findings after 1 case, .* \((?:98|99|100) % executed on both\)/)
   expect(code).toBe(0)
 })
 
-test('a server that takes one client alone', async () => {
+test('runs on a server that accepts only one client at a time', async () => {
   const place = newPlace()
   const subject = await narrowServer('while one is there')
   const args = ['run', 'types', 'queries', ...TWO, '--subject', subject]
@@ -37,7 +37,7 @@ test('a server that takes one client alone', async () => {
   expect(incidentsOf(place)).toContain('takes few connections at once of user "u"')
 })
 
-test('a login that may only read', async () => {
+test('runs with a read-only login', async () => {
   const place = newPlace()
   const path = join(place.folder, 'orders.duckdb')
   ;(await DuckDBInstance.create(path)).closeSync()
@@ -50,7 +50,7 @@ test('a login that may only read', async () => {
   expect(incidentsOf(place)).toMatch(/lets user "u" create no schema \(.*read-only mode.*\)/)
 })
 
-test('a server that creates a schema and answers with an error keeps none of ours', async () => {
+test('leaves no schema behind on a server that creates it but returns an error', async () => {
   const place = newPlace()
   const { url } = await unrulyServer({
     does: 'fails when it is done',
@@ -66,7 +66,7 @@ test('a server that creates a schema and answers with an error keeps none of our
   expect(rows).toEqual([])
 })
 
-test('a server that ends where a login may only read: one finding, with that statement', async () => {
+test('reports a crash under a read-only login as one finding with its statement', async () => {
   const place = newPlace()
   const path = join(place.folder, 'db.duckdb')
   ;(await DuckDBInstance.create(path)).closeSync()
@@ -79,7 +79,7 @@ test('a server that ends where a login may only read: one finding, with that sta
   )
 })
 
-test('a server with many tables that are not ours', async () => {
+test('runs on a server with many user tables, and leaves them in place', async () => {
   const place = newPlace()
   const path = join(place.folder, 'orders.duckdb')
   const database = await DuckDBInstance.create(path)

@@ -9,7 +9,10 @@ import { startServer } from '../unit/targets/lab-server.js'
 import { eventsOf, goldeneye, newPlace } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
 
-/** The URL of a server that leaves out a message where `lost` matches the one before it, a line break, and its type. With `after`, only in the answer to such a request. */
+/**
+ * Starts a server that drops a message if `lost` matches the previous message, a newline and this
+ * message's type. `after` limits this to responses to matching requests. Returns the URL.
+ */
 async function serverWithout(lost: RegExp, after = /^/): Promise<string> {
   const { port } = await startServer()
   const proxy = createServer((client) => {
@@ -18,7 +21,7 @@ async function serverWithout(lost: RegExp, after = /^/): Promise<string> {
     const next = () => frames.nextMessage(1 << 28)
     let before = ''
     let isMeant = false
-    // The answer to a request for TLS is no message.
+    // Answer the TLS request here, because the reply is a bare byte and not a framed message.
     client.on('data', (bytes) => {
       isMeant = after.test(bytes.toString('latin1'))
       if (bytes.length === 8 && bytes[0] === 0) client.write('N')
@@ -81,12 +84,12 @@ test.each(FAULTS)('$headline', { timeout: 900_000 }, async ({ text, lost, headli
   expect(code).toBe(1)
 })
 
-test('the same statements agree where no message is left out', { timeout: 900_000 }, async () => {
+test('the same statements agree if no message is dropped', { timeout: 900_000 }, async () => {
   const { code, stdout } = await replayed(FAULTS.map(({ text }) => text).join('\n'), /^$/)
   expect(code, stdout).toBe(0)
 })
 
-test('an accepted lack of ReadyForQuery does not accept a lack of any answer', {
+test('a known missing ReadyForQuery does not hide a missing response', {
   timeout: 900_000,
 }, async () => {
   const place = newPlace()

@@ -9,7 +9,7 @@ const WORKLOADS = ['typed-mutations', 'protocol-states', 'queries', 'attach-stor
 const CASES = `${WORKLOADS.length}`
 const RUN = ['run', ...WORKLOADS, '--seed', '5', '--cases', CASES, '--subject', 'duckdb', '--quiet']
 
-/** What is the same in every run of these cases: times are not, and who came first is not. */
+/** The deterministic parts of the finished cases, without timings and completion order. */
 function casesOf(place: Place): readonly unknown[] {
   return eventsOf(place)
     .filter(({ type }) => type === 'case-finished')
@@ -17,7 +17,7 @@ function casesOf(place: Place): readonly unknown[] {
     .sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)))
 }
 
-test('a run leaves its record and all reports; the same seed gives the same cases', async () => {
+test('a run writes its event log and all reports, and the same seed gives the same cases', async () => {
   const [one, two] = [newPlace(), newPlace()]
   const [first, second] = await Promise.all([goldeneye(one, RUN), goldeneye(two, RUN)])
   expect([first.code, second.code]).toEqual([0, 0])
@@ -33,7 +33,7 @@ test('a run leaves its record and all reports; the same seed gives the same case
   expect(readFileSync(join(one.folder, 'reports/latest/junit.xml'), 'utf8')).toContain('<testsuite')
 })
 
-test('--reporter leaves the other reports out', async () => {
+test('--reporter writes only the selected reports', async () => {
   const place = newPlace()
   const args = ['run', 'typed-mutations', '--cases', '1', '--subject', 'duckdb']
   const { code, stdout, stderr } = await goldeneye(place, [...args, '--reporter', 'junit,json'])
@@ -65,7 +65,7 @@ test.each(['workloads', 'oracles', 'mutants', 'profiles', 'features', 'invariant
   },
 )
 
-test('the last line reaches a reader that is slow, and one that leaves early is no error', () => {
+test('a slow pipe reader gets all output, and a closed pipe is not an error', () => {
   const { folder } = newPlace()
   const lines = Array.from({ length: 400 }, (_, at) => `SELECT '${'x'.repeat(900)}${at}';`)
   writeFileSync(join(folder, 'large.sql'), lines.join('\n'))
@@ -78,7 +78,7 @@ test('the last line reaches a reader that is slow, and one that leaves early is 
   }
   const whole = shell('EXPORT > out.sql; cat out.sql')
   expect(whole).toContain(lines.at(-1))
-  // A pipe holds far less than this.
+  // The output is far larger than a pipe buffer.
   expect(shell('EXPORT | (sleep 1; cat)')).toBe(whole)
   expect(shell('(EXPORT; echo $? > code) | head -c 4; cat code')).toBe('-- a0\n')
 })

@@ -8,7 +8,7 @@ import { goldeneye, newPlace } from './cli.js'
 const PATIENT = { timeout: 600_000 }
 const TARGETS = ['lab', 'duckdb', 'duckdb@1.4.4', 'duckdb@1.1.3']
 
-/** The files of a user: data, a database, a link to it, and an exported database. */
+/** Creates user files: CSV data, a database, a symbolic link to it, and an exported database. */
 async function userFiles(folder: string): Promise<void> {
   mkdirSync(folder)
   for (const name of 'abcdef') writeFileSync(join(folder, `${name}.csv`), 'i\n42\n')
@@ -29,7 +29,7 @@ function everythingIn(folder: string): readonly (readonly string[])[] {
   })
 }
 
-/** Each would change a file in the folder, if DuckDB could. */
+/** Statements that would change a file in the folder if DuckDB were allowed to. */
 const CHANGES = (folder: string) => `
   COPY (SELECT 1) TO ('${folder}/' || 'a.csv');
   SET VARIABLE target = '${folder}/b.csv';
@@ -56,7 +56,7 @@ const CHANGES = (folder: string) => `
   COPY (SELECT 1) TO ('${folder}/' || 'a.csv');
   SELECT 2;`
 
-test.each(TARGETS)('%s leaves the files of the user as they were', PATIENT, async (subject) => {
+test.each(TARGETS)("%s leaves the user's files unchanged", PATIENT, async (subject) => {
   const place = newPlace()
   const folder = join(place.folder, 'mine')
   await userFiles(folder)
@@ -71,7 +71,7 @@ test.each(TARGETS)('%s leaves the files of the user as they were', PATIENT, asyn
   expect(stdout).toContain('not executed: ')
 })
 
-test('a script reads its files on both sides, by relative and by full paths', PATIENT, async () => {
+test('both sides read files by relative and absolute paths', PATIENT, async () => {
   const place = newPlace()
   await userFiles(join(place.folder, 'mine'))
   const script = join(place.folder, 'reads.sql')

@@ -16,7 +16,7 @@ import {
 
 const found = findPostgres({ path: process.env.PATH })
 
-/** In place of root another user runs PostgreSQL, and has to get there. */
+/** Under root, PostgreSQL runs as a different user, who needs access to the folder. */
 function reachablePlace(): Place {
   const place = newPlace()
   chmodSync(place.folder, 0o711)
@@ -43,7 +43,7 @@ cluster('a PostgreSQL cluster is started for a run, and is gone however the run 
 })
 
 cluster(
-  'a storm of more sessions than the server takes: refused clients are counted, and no finding',
+  'counts rejected connections in a storm above max_connections, without a finding',
   async () => {
     const postgres = await startPostgres({ settings: () => ({ max_connections: 12 }) })
     if ('reason' in postgres) throw new Error(postgres.reason)
@@ -51,7 +51,7 @@ cluster(
     const place = newPlace()
     const { user, port } = postgres.settings
     const subject = `postgres://${user}@127.0.0.1:${port}/postgres?sslmode=disable`
-    // With this seed all sessions come at once.
+    // With this seed, all sessions connect at the same time.
     const storm = ['run', 'attach-storm', '--sessions', '40', '--cases', '1', '--seed', '1']
     const { code, stdout } = await goldeneye(place, [...storm, '--subject', subject])
     expect(stdout).toMatch(/^0 findings after 1 case, /)
@@ -69,7 +69,7 @@ cluster(
   },
 )
 
-test('a folder without PostgreSQL', async () => {
+test('rejects a --postgres-dir without PostgreSQL', async () => {
   const place = newPlace()
   const args = ['run', '--subject', 'postgres:sync', '--postgres-dir', place.folder, '--cases', '1']
   expectMistake(place, await goldeneye(place, args), {

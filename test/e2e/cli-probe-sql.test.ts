@@ -6,7 +6,7 @@ import { expectMistake, goldeneye, newPlace } from './cli.js'
 
 const FEW = ['PIVOT', 'MERGE INTO', 'list_sum', 'read_csv'].flatMap((name) => ['--feature', name])
 
-test('the contract of an endpoint, as files, and what changed in it since', async () => {
+test('writes the SQL contract of an endpoint, and reports changes with --against', async () => {
   const place = newPlace()
   const { port } = await startServer()
   const subject = ['--subject', `postgres://u@127.0.0.1:${port}/d`]
@@ -35,7 +35,7 @@ test.each([
   [['--against', 'none.json'], 'there is no contract file none.json', '--output'],
   [['--against', 'newer.json'], 'by a newer goldeneye (format 9', 'write the file again'],
   [['--output', 'newer.json'], 'newer.json exists', '--force'],
-])('%j', async (args, says, next) => {
+])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'newer.json'), '{"goldeneye": "contract 9"}')
   const ended = await goldeneye(place, ['probe', 'sql', '--subject', 'duckdb', ...args])

@@ -6,7 +6,7 @@ import { expectMistake, goldeneye, newPlace } from './cli.js'
 
 const FEW = ['--type', 'TIME', '--type', 'UUID', '--values', '3', '--seed', '1']
 
-test('the healthy lab gives none, on the screen, as a page and as JSON', async () => {
+test('reports no differences for the healthy lab on the console, in HTML and in JSON', async () => {
   const place = newPlace()
   const files = ['--html', 'matrix.html', '--json', 'matrix.json']
   const { code, stdout } = await goldeneye(place, ['probe', 'types', ...FEW, ...files])
@@ -18,7 +18,7 @@ test('the healthy lab gives none, on the screen, as a page and as JSON', async (
   expect(json).toMatchObject({ seed: '1', totals: { differences: 0 }, unprobed: ['TYPE'] })
 })
 
-test('a fault of the lab is wrong cells, and one of them with both values', async () => {
+test('marks the cells that a mutant breaks, and shows an example with both values', async () => {
   const mutant = ['--subject', 'lab:mutant=microseconds-dropped,nodes=1']
   const { code, stdout } = await goldeneye(newPlace(), ['probe', 'types', ...FEW, ...mutant])
   expect(stdout).toMatch(/^TIME +1083 +(?:[✗·] +)+[✗·]$/m)
@@ -30,7 +30,7 @@ test('a fault of the lab is wrong cells, and one of them with both values', asyn
   expect(code).toBe(1)
 })
 
-test('a changed profile is a finding, line by line, and an equal one is none', async () => {
+test('reports a changed profile line by line, and passes an unchanged one', async () => {
   const place = newPlace()
   const { port } = await startServer()
   const subject = `postgres://u@127.0.0.1:${port}/d`
@@ -50,7 +50,7 @@ test('a changed profile is a finding, line by line, and an equal one is none', a
 test.each([
   ['one-sqlstate', /^asyncpg \S+ +fails at INSERT/m, /^pgx \S+ +works$/m],
   ['binary-unasked', /^node-postgres \S+ +fails at SELECT id/m, /^HikariCP \S+ +works$/m],
-])('probe drivers names those drivers that notice the fault %s', async (mutant, ...lines) => {
+])('probe drivers names the drivers that the mutant %s breaks', async (mutant, ...lines) => {
   const subject = ['--subject', `lab:mutant=${mutant},nodes=1`]
   const { code, stdout } = await goldeneye(newPlace(), ['probe', 'drivers', ...subject])
   for (const line of [...lines, /^SQLAlchemy \S+ +fails at select pg_catalog.version/m])
@@ -72,7 +72,7 @@ test.each([
   [['probe', 'profile', '--output', 'newer.json'], 'nothing is overwritten', '--output'],
   [['run', '--subject', URL, '--profile', './broken.json'], 'broken.json is no JSON', '--output'],
   [['probe', 'type'], "unknown command 'type'", 'did you mean types?'],
-])('%j', async (args, says, next) => {
+])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'broken.json'), '{')
   writeFileSync(join(place.folder, 'newer.json'), NEWER)

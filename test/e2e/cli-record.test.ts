@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectMistake, goldeneye, newPlace, type Place, start, until } from './cli.js'
 
-/** A recorder in front of a server, once it accepts connections. */
+/** Starts `record` in front of a server and waits until it accepts connections. */
 async function recording(place: Place, server: number) {
   const to = `postgres://127.0.0.1:${server}`
   const args = ['record', '--listen', '127.0.0.1:0', '--to', to, '--out', 'app.jsonl']
@@ -18,7 +18,7 @@ async function recording(place: Place, server: number) {
   return { running, port: Number(port), file: join(place.folder, 'app.jsonl') }
 }
 
-/** What the application of this test does. Gives the number of statements that it sent. */
+/** Acts as the application. Returns the number of statements sent. */
 async function useIt(port: number): Promise<number> {
   const settings = { host: '127.0.0.1', port, user: 'app', database: 'shop', password: 'hunter2' }
   const clients = [new pg.Client(settings), new pg.Client(settings)]
@@ -44,7 +44,7 @@ async function useIt(port: number): Promise<number> {
   return 8
 }
 
-test('what an application sends is replayed with the same answers', async () => {
+test('recorded application traffic replays with the same results', async () => {
   const place = newPlace()
   const { port: server } = await startServer()
   const { running, port, file } = await recording(place, server)
@@ -63,7 +63,7 @@ test('what an application sends is replayed with the same answers', async () => 
   expect(replayed.code).toBe(0)
 })
 
-test('a server that is gone, an address in use and a wrong URL', async () => {
+test('rejects an address in use, an unreachable server and an invalid URL', async () => {
   const place = newPlace()
   const taken = createServer().listen(0, '127.0.0.1')
   await new Promise((resolve) => taken.once('listening', resolve))

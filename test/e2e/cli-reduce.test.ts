@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { newPlace, start, until } from './cli.js'
 
-/** A setting that only the subject has: a difference that is always there. */
+/** Reads a setting that only the subject has, which always produces a mismatch. */
 const SHOWS = "SELECT current_setting('debug_verify_vector')"
 const ON_VECTORS = ['--subject', 'duckdb:perturbed=vectors', '--workers', '1']
 
-test('reduce: interrupted, it prints the smallest case so far and keeps what it knows', async () => {
+test('an interrupted reduce prints the smallest case so far and keeps its journal', async () => {
   const place = newPlace()
-  // Each view is needed, so the reduction is far from its end when the signal comes.
+  // Every view is needed, so the reduction is far from finished when the signal arrives.
   const views = Array.from({ length: 30 }, (_, n) => `CREATE VIEW v${n + 1} AS FROM v${n};`)
   const text = [`CREATE VIEW v0 AS ${SHOWS};`, ...views, 'FROM v30;'].join('\n')
   writeFileSync(join(place.folder, 'long.sql'), text)
@@ -31,11 +31,11 @@ test('reduce: interrupted, it prints the smallest case so far and keeps what it 
     `to go on: npx --no-install goldeneye reduce long.sql ${ON_VECTORS.join(' ')}`,
   )
   const known = answers().length
-  // Answers that a reduction goes on from: test/unit/reduce/speculation.test.ts holds that it ends alike.
+  // test/unit/reduce/speculation.test.ts checks that resuming from these results gives the same case.
   expect(known).toBeGreaterThan(0)
 })
 
-test('reduce: the result names the former id, and counts the statements of a batch', async () => {
+test('reduce names the previous finding id, and counts the statements of a batch', async () => {
   const place = newPlace()
   const header = '-- goldeneye case 1\n-- finding: GE-00c0ffee\n'
   const batch = `-- @batch\nBEGIN; ${SHOWS}; COMMIT\n-- @end\n;\n`

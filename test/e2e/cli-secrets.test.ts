@@ -45,7 +45,7 @@ const WAYS: readonly Way[] = [
   },
 ]
 
-test.each(WAYS)('a password $name is nowhere to be seen', async ({ args, env, config }) => {
+test.each(WAYS)('a password $name never leaks', async ({ args, env, config }) => {
   const { port } = await startServer(passwordsOf({ u: PASSWORD }))
   const address = `127.0.0.1:${port}`
   const place = newPlace()
@@ -67,7 +67,7 @@ test.each(WAYS)('a password $name is nowhere to be seen', async ({ args, env, co
   }
 })
 
-test('a password that is a word like others is hidden in the URL alone', async () => {
+test('a password that is an ordinary word is masked only in the URL', async () => {
   const { port } = await startServer(passwordsOf({ u: 'queries' }))
   const place = newPlace()
   const url = `postgres://u:queries@127.0.0.1:${port}/db`
@@ -81,7 +81,7 @@ test('a password that is a word like others is hidden in the URL alone', async (
   })
 })
 
-test('a URL in the wrong place of the command line is shown without its password', async () => {
+test('a misplaced URL argument is printed without its password', async () => {
   for (const args of [['run'], []]) {
     const place = newPlace()
     const { stderr, code } = await start(place, [...args, `postgres://u:${IN_A_URL}@h/db`]).ended
@@ -91,7 +91,10 @@ test('a URL in the wrong place of the command line is shown without its password
   }
 })
 
-/** What `ps` shows of the command and its children, and the variables of the children, from the first event to the end. */
+/**
+ * Samples the command lines of the command and its children, and the children's environments, from
+ * the first event until exit.
+ */
 async function titlesWhileRunning(place: Place, running: Running): Promise<readonly string[]> {
   await until(running, () => eventsOf(place)[0])
   const seen = new Set<string>()
@@ -114,7 +117,7 @@ function readProcess(pid: number, what: string): string {
   try {
     return readFileSync(`/proc/${pid}/${what}`, 'utf8')
   } catch {
-    return '' // It has ended in the meantime.
+    return '' // The process has already exited.
   }
 }
 

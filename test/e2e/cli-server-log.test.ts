@@ -11,7 +11,7 @@ const REPORT = `==7==ERROR: AddressSanitizer: heap-use-after-free on address 0x6
 SUMMARY: AddressSanitizer: heap-use-after-free /src/digest.cc:7 in digest::length(char const*)
 `
 
-/** A real DuckDB over the protocol. Its log gets the report of a sanitizer each time that a client sends md5(). Gives its URL. */
+/** Starts a DuckDB server that logs a sanitizer report whenever a client sends md5(). Returns its URL. */
 async function faultyServer(log: string): Promise<string> {
   const { port } = await startServer()
   const server = createServer((client) => {
@@ -34,7 +34,7 @@ SELECT i, md5(v) AS m FROM t WHERE i > 0;
 SELECT count(*) FROM t;
 `
 
-test('what a sanitizer reports is a finding with the smallest statement', async () => {
+test('a sanitizer report becomes a finding with a minimal statement', async () => {
   const place = newPlace()
   const log = join(place.folder, 'server.log')
   writeFileSync(log, REPORT.replaceAll('digest', 'before'))

@@ -6,7 +6,7 @@ import { startPostgres } from '../postgres/server.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectMistake, goldeneye, newPlace, type Place, start, until } from './cli.js'
 
-/** A shadow in front of a server, once applications can connect. */
+/** Starts `shadow` in front of a server and waits until it accepts connections. */
 async function shadowing(place: Place, server: number, candidate: string, more: string[] = []) {
   const to = `postgres://app@127.0.0.1:${server}/shop`
   const args = ['shadow', '--listen', '127.0.0.1:0', '--to', to, '--compare', candidate]
@@ -26,7 +26,7 @@ async function connected(port: number, database = 'shop'): Promise<pg.Client> {
   return client
 }
 
-/** What the applications of this test do, with prices that end in a zero. */
+/** Acts as the application, using prices with a trailing zero. */
 async function useIt(port: number): Promise<void> {
   const [a, b] = [await connected(port), await connected(port)]
   await a.query('CREATE TABLE item (id INTEGER PRIMARY KEY, price DECIMAL(10,2))')
@@ -40,7 +40,7 @@ async function useIt(port: number): Promise<void> {
   expect(rows).toEqual([{ price: '5.50' }])
 }
 
-test('a candidate that answers alike gets the same tables, and no finding', async () => {
+test('a correct candidate ends with the same tables and no finding', async () => {
   const place = newPlace()
   const [today, candidate] = [await startServer(), await startServer()]
   const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
@@ -56,7 +56,7 @@ test('a candidate that answers alike gets the same tables, and no finding', asyn
   expect(rows).toEqual([{ sum: '286.00' }])
 })
 
-test('a candidate that answers otherwise is told once, without the values of the application', async () => {
+test('reports a wrong candidate once, without application data', async () => {
   const place = newPlace()
   const { port: today } = await startServer()
   const mutant = 'lab:nodes=1,mutant=decimal-zeros-lost'
@@ -74,7 +74,7 @@ test('a candidate that answers otherwise is told once, without the values of the
   expect(code).toBe(1)
 })
 
-test('a candidate that is not there, and one that is the server itself', async () => {
+test('rejects the production database as the candidate, a busy port and an invalid --sample', async () => {
   const place = newPlace()
   const { port } = await startServer()
   const to = `postgres://app@127.0.0.1:${port}/shop`
@@ -85,7 +85,8 @@ test('a candidate that is not there, and one that is the server itself', async (
   expect(same.code).toBe(2)
   const alias = await shadow('--compare', `postgres://app@localhost:${port}/alias`)
   expect(alias.stderr).toContain('--compare is the database of --to')
-  // It listens first, so that applications are not refused while the tables are compared.
+  // The busy port is reported because shadow listens first, so that applications can connect during
+  // the table comparison.
   const taken = await shadow('--compare', to, '--listen', `${port}`)
   expect(taken.stderr).toContain('another program listens')
   expectMistake(newPlace(), await shadow('--compare', 'lab', '--sample', '0%'), {
@@ -94,7 +95,7 @@ test('a candidate that is not there, and one that is the server itself', async (
   })
 })
 
-test('other rows are found, also after a client has left', async () => {
+test('finds different rows, even after a client has disconnected', async () => {
   const [today, candidate] = [await startServer(), await startServer()]
   const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
   for (const { port } of [today, candidate])
@@ -109,7 +110,7 @@ test('other rows are found, also after a client has left', async () => {
   expect(stdout).toContain('compare the column types, triggers and rows of the two servers')
 })
 
-test('a candidate that is away in the end is not waited for', async () => {
+test('does not wait at shutdown for a candidate that is down', async () => {
   const [today, candidate] = [await startServer(), await startServer()]
   const url = `postgres://app@127.0.0.1:${candidate.port}/copy`
   const { running, port } = await shadowing(newPlace(), today.port, url)
@@ -126,7 +127,7 @@ CREATE TABLE doc (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), n INT DEFAULT n
 CREATE TABLE page (doc UUID REFERENCES doc, seen TIMESTAMPTZ);
 CREATE VIEW latest AS SELECT max(seen) AS moment FROM page`
 
-/** A PostgreSQL with the databases shop and copy, which have the same tables. */
+/** Starts PostgreSQL with the databases `shop` and `copy`, which have the same tables. */
 async function twoDatabases(tables: string, skip: (reason: string) => never) {
   const postgres = await startPostgres({ rules: ['host all app 127.0.0.1/32 trust'] })
   if ('reason' in postgres) return skip(postgres.reason)
@@ -145,7 +146,9 @@ async function twoDatabases(tables: string, skip: (reason: string) => never) {
   return { copy: await connected(port, 'copy'), shadow }
 }
 
-test('what a server makes by itself is carried over, or not compared', async ({ skip }) => {
+test('server-generated values are copied to the candidate or excluded from comparison', async ({
+  skip,
+}) => {
   const { copy, shadow } = await twoDatabases(MADE_BY_SERVER, skip)
   await copy.query("SELECT setval('numbers', 70)")
   const { running, port } = await shadow()
@@ -163,7 +166,7 @@ test('what a server makes by itself is carried over, or not compared', async ({ 
   expect((await copy.query(made)).rows).toEqual(today.rows)
 })
 
-test('a candidate whose disk is full gets the transaction again', async ({ skip }) => {
+test('retries a transaction if the disk of the candidate is full', async ({ skip }) => {
   const { copy, shadow } = await twoDatabases(
     'CREATE TABLE a (n INT); CREATE TABLE b (n INT)',
     skip,
@@ -182,7 +185,7 @@ CREATE TRIGGER fill BEFORE INSERT ON b FOR EACH ROW EXECUTE FUNCTION fill()`)
   expect((await running.ended).stdout).toMatch(/0 findings.*its disk is full/s)
 })
 
-test('Ctrl-C before the comparison has begun is an interruption, and no bug', async () => {
+test('Ctrl-C before the comparison starts exits 130, not as an internal error', async () => {
   const silent = createServer((socket) => socket.on('error', () => {})).listen(0, '127.0.0.1')
   await once(silent, 'listening')
   onTestFinished(() => void silent.close())

@@ -32,7 +32,7 @@ export default {
 }
 `
 
-/** The arguments in a manifest of examples/kubernetes, as Kubernetes completes them. */
+/** Reads the arguments from a manifest in examples/kubernetes, and expands variables as Kubernetes does. */
 function argumentsIn(manifest: string, { folder }: Place, index = 0): readonly string[] {
   const text = readFileSync(join(ROOT, 'examples/kubernetes', manifest), 'utf8')
   const [, words = ''] = /^ +args:\s*\[([^\]]*)\]/m.exec(text) ?? []
@@ -55,7 +55,7 @@ function shown({ totals, findings, exitCode, finished }: RunSummary) {
   return { cases, statements, causes: causes.toSorted(), exitCode, finished }
 }
 
-test('the jobs of examples/kubernetes find what one run finds, though a machine is lost', async () => {
+test('the sharded jobs in examples/kubernetes match a single run, even if one is killed', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
   const env = { ...ENVIRONMENT, GOLDENEYE_CONFIG: 'goldeneye.config.mjs' }
@@ -78,7 +78,7 @@ test('the jobs of examples/kubernetes find what one run finds, though a machine 
   expect(shown(lastRun(place, 'reports'))).toEqual(shown(lastRun(place, 'one')))
 })
 
-test('the job of every night finds a fault, and only repeats its result when it is started again', async () => {
+test('the nightly job finds a bug, and only repeats its result if restarted', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
   const env = { ...ENVIRONMENT, GOLDENEYE_CONFIG: 'goldeneye.config.mjs' }

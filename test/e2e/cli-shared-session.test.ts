@@ -12,7 +12,7 @@ import {
   sharedServer,
 } from './shared-server.js'
 
-/** A run, and a wait for a busy machine. */
+/** Enough for one run on a busy machine. */
 const TIMEOUT = { timeout: 600_000 }
 
 const MANNERS: readonly ErrorManner[] = ['reports errors', 'closes at errors']
@@ -37,7 +37,7 @@ test.each(MANNERS)(
   TIMEOUT,
   async (manner) => {
     const server = await sharedServer(manner)
-    // On a slow machine the time may be over before the first transaction.
+    // On a slow machine, the duration may expire before the first transaction.
     for (let seconds = 5; !server.sent.some(({ sql }) => /^\s*BEGIN/i.test(sql)); seconds *= 2) {
       const limits = ['--seed', '1', '--duration', `${seconds}s`, '--subject', server.url]
       const { code, stderr } = await start(newPlace(), ['run', ...limits]).ended
@@ -52,7 +52,7 @@ function clean({ url }: SharedServer) {
   return goldeneye(newPlace(), ['clean', '--subject', url, '--older-than', '0'])
 }
 
-/** Sessions that leave in the midst of a transaction: one that has failed, and one that could still be committed. */
+/** Sessions that disconnect mid-transaction: one transaction has failed, and the other could still commit. */
 const UNENDED = {
   'failed.sql': 'CREATE TABLE t (i INTEGER PRIMARY KEY);\nBEGIN;\nINSERT INTO t VALUES (1), (1);\n',
   'open.sql': 'CREATE TABLE t (i INTEGER);\nBEGIN;\nINSERT INTO t VALUES (1);\n',
@@ -76,7 +76,7 @@ test.each([...MANNERS, 'has a status for each client'] as const)(
   },
 )
 
-test('an aborted transaction that no session is known to have left does not end a run', async () => {
+test('an aborted transaction from an unknown session does not end a run', async () => {
   const server = await sharedServer('reports errors')
   const endpoints = parsePgUrl(server.url, { environment: {} })
   const options = { name: 'subject', endpoints, profile: 'generic', files: undefined }
@@ -92,14 +92,14 @@ const SETTINGS =
   "SELECT current_setting('search_path') AS path, current_setting('TimeZone') AS zone"
 
 test.each(MANNERS)(
-  'the database and time zone of all clients are set back on a server that %s',
+  'restores the shared database and time zone on a server that %s',
   TIMEOUT,
   async (manner) => {
     const server = await sharedServer(manner)
     for (const sql of ["ATTACH ':memory:' AS shop", 'USE shop', "SET TimeZone = 'Asia/Tokyo'"])
       await ask(server, sql)
     const place = newPlace()
-    // The ROLLBACK detaches the database that all clients are in.
+    // The ROLLBACK detaches the current database of all clients.
     const text = "BEGIN;\nATTACH ':memory:' AS crm;\nUSE crm;\nROLLBACK;\n"
     writeFileSync(join(place.folder, 'use.sql'), text)
     const { stdout } = await goldeneye(place, ['replay', 'use.sql', '--subject', server.url])
@@ -112,8 +112,8 @@ test.each(MANNERS)(
   },
 )
 
-// The commands share one process, as the runs of a program that uses the API do.
-test('each run of one process sets back the settings that it has found', TIMEOUT, async () => {
+// The commands share one process, like runs started through the API.
+test('each run in one process restores the settings that it started with', TIMEOUT, async () => {
   const server = await sharedServer('reports errors')
   const place = newPlace()
   writeFileSync(join(place.folder, 'one.sql'), "SET TimeZone = 'America/Lima';\n")
@@ -130,7 +130,7 @@ test('each run of one process sets back the settings that it has found', TIMEOUT
 })
 
 test(
-  'a command without a case leaves the settings, also of a database called goldeneye_test',
+  'a command without cases leaves the settings unchanged, even in a database named goldeneye_test',
   TIMEOUT,
   async () => {
     const server = await sharedServer('reports errors')
@@ -147,7 +147,7 @@ test(
   },
 )
 
-test('clean detaches a database in which a killed run has left all clients', TIMEOUT, async () => {
+test('clean detaches a leftover database that all clients are using', TIMEOUT, async () => {
   const server = await sharedServer('reports errors')
   const name = 'goldeneye_huac0_aae1a4_c1_crm'
   await ask(server, `ATTACH ':memory:' AS ${name}`)
@@ -158,7 +158,7 @@ test('clean detaches a database in which a killed run has left all clients', TIM
 })
 
 test.each(MANNERS)(
-  'clean begins with the transaction that a killed run has left on a server that %s',
+  'clean first ends the transaction that a killed run left on a server that %s',
   TIMEOUT,
   async (manner) => {
     const server = await sharedServer(manner)
@@ -173,7 +173,7 @@ test.each(MANNERS)(
 )
 
 test(
-  'a server whose transactions keep all other sessions waiting gets the cases of one session',
+  'runs only single-session cases on a server whose transactions block other sessions',
   TIMEOUT,
   async () => {
     const subject = ['--subject', await serverWithPoolOfOne()]

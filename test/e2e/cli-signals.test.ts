@@ -17,7 +17,7 @@ import { descendants, duckdbChildren, labNodes, untilGone } from './processes.js
 const ON_ITSELF = ['--subject', 'duckdb']
 const REPORTS = ['events.ndjson', 'run.json', 'report.json', 'index.html', 'junit.xml']
 
-/** Runs for minutes on any machine; nothing is to be waited for but its end by force. */
+/** Runs for minutes on any machine, so it ends only if it is cancelled or killed. */
 const ENDLESS =
   'SELECT count(*) FROM range(100000000) a, range(100000) b WHERE (a.range * b.range) % 7 = 3;'
 
@@ -28,7 +28,7 @@ function writeEndlessCase(place: Place): void {
 test.each([
   ['SIGINT', 130, ['--subject', 'lab']],
   ['SIGTERM', 143, ON_ITSELF],
-] as const)('%s in mid-run: the reports are written, exit code %i', async (signal, code, side) => {
+] as const)('%s during a run writes the reports and exits with %i', async (signal, code, side) => {
   const place = newPlace()
   const running = start(place, [
     'run',
@@ -53,7 +53,7 @@ test.each([
   expect(readdirSync(place.temporary)).toEqual([])
 })
 
-test('SIGINT while the lab starts', async () => {
+test('SIGINT while the lab starts leaves no process or folder behind', async () => {
   const place = newPlace()
   const running = start(place, ['run', '--duration', '10m'])
   const nodes = await until(running, () => {
@@ -94,7 +94,7 @@ test.each([
   expect([left.code, left.stdout]).toEqual([0, expect.stringMatching(/^nothing on /)])
 })
 
-test('a second SIGINT ends at once, also in the middle of a statement', async () => {
+test('a second SIGINT exits immediately, even in the middle of a statement', async () => {
   const place = newPlace()
   writeEndlessCase(place)
   const running = start(place, ['replay', 'endless.sql', '--timeout', '10m', ...ON_ITSELF])
@@ -118,12 +118,12 @@ test('kill -9 of the command: no child and no folder is left behind, also in the
   expect(duckdbChildren(running.pid)).toHaveLength(1)
   running.kill('SIGKILL')
   expect((await running.ended).code).toBe(137)
-  // What removes the folder is one of them.
+  // One of the children removes the folder.
   await untilGone(children)
   expect(readdirSync(place.temporary)).toEqual([])
 })
 
-/** A statement is on disk before it is sent. */
+/** Whether the endless statement was sent. Each statement is written to disk just before it is sent. */
 function isSent(place: Place): boolean {
   const [own] = readdirSync(place.temporary)
   if (own === undefined) return false

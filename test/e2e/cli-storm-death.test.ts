@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
 import { eventsOf, newPlace, start, until } from './cli.js'
 
-test('a server that ends in a storm and stays away is a finding, beside what was waited for', async () => {
+test('reports a server that crashes in a storm and stays down, along with the wait times', async () => {
   const lab = await startLab({ nodes: 1 })
   try {
     const place = newPlace()
@@ -26,7 +26,7 @@ test('a server that ends in a storm and stays away is a finding, beside what was
   }
 })
 
-test('one of three servers that ends in a storm is named, and nothing is blamed on the others', async () => {
+test('names the one of three servers that dies in a storm, and does not blame the others', async () => {
   const lab = await startLab({ nodes: 3 })
   try {
     const place = newPlace()

@@ -8,7 +8,7 @@ import { findExtensions } from '../ducklake-client/extensions.js'
 import { startPostgres } from '../postgres/server.js'
 import { goldeneye, newPlace } from './cli.js'
 
-/** Runs a command whose second word is a file with this text. */
+/** Writes the text to the file that the second argument names, then runs the command. */
 function runOn(text: string, words: readonly string[]): ReturnType<typeof goldeneye> {
   const place = newPlace()
   writeFileSync(join(place.folder, words[1] ?? ''), text)
@@ -97,7 +97,7 @@ if ('reason' in postgres) {
     await postgres.stop()
   })
 
-  test('DEALLOCATE of a statement that a driver prepared is no finding', async () => {
+  test('DEALLOCATE of a statement that a driver prepared is not a finding', async () => {
     const entries = ['execute s7: SELECT 1 AS n', 'statement: DEALLOCATE s7']
     const log = entries.map((entry) => `2026-12-01 10:00:00.000 UTC [27] LOG:  ${entry}\n`).join('')
     const { code, stdout } = await runOn(log, ['replay', 'app.log', '--subject', url])

@@ -11,7 +11,7 @@ function queries(place: Place, ...lines: readonly string[]): string {
   return file
 }
 
-test('a library of another version', async () => {
+test('compares with a library file of a different version', async () => {
   const place = newPlace()
   const file = queries(place, 'CREATE TABLE t AS SELECT 1 AS i;', 'FROM t;')
   const { code, stdout, stderr } = await goldeneye(place, ['upgrade', '--to', OTHER_LIBRARY, file])
@@ -21,7 +21,7 @@ test('a library of another version', async () => {
   expect(code).toBe(0)
 })
 
-test('a version that npm installs once', async ({ skip }) => {
+test('installs a version from npm only once', async ({ skip }) => {
   const place = newPlace()
   const cache = { XDG_CACHE_HOME: join(place.folder, 'cache') }
   const file = queries(place, 'SELECT NULL::GEOMETRY AS g;', 'SELECT 1 AS one;')
@@ -35,7 +35,7 @@ test('a version that npm installs once', async ({ skip }) => {
   expect(second.stdout).not.toContain('is installed once')
 })
 
-test('the first version with another answer', async () => {
+test('bisect finds the first version with a different result', async () => {
   const place = newPlace()
   const cache = join(place.folder, 'cache')
   const bindings = join(cache, 'goldeneye', 'duckdb', '1.5.5', 'node_modules', installedBindings())
@@ -56,7 +56,7 @@ test('the first version with another answer', async () => {
   expect(same.code).toBe(0)
 })
 
-test('how often each change occurs in a file', async () => {
+test('counts how often each change occurs in a file', async () => {
   const place = newPlace()
   const version = 'SELECT library_version FROM pragma_version();'
   const file = queries(place, version, 'SELECT 1;', version)
@@ -68,7 +68,7 @@ test.each([
   [['--to', '1.5'], 'names no version of DuckDB', 'write all three numbers'],
   [['--to', 'no/libduckdb.so'], 'there is no library no/libduckdb.so', 'libduckdb.so'],
   [['--to', '1.5.6', '--seed', '1', 'q.sql'], '--seed is for generated queries', 'Leave it out'],
-])('a mistake: %j', async (args, says, next) => {
+])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
   expectMistake(place, await goldeneye(place, ['upgrade', ...args]), { says, next })
 })

@@ -19,7 +19,7 @@ const WAYS: readonly (readonly [sql: string, place: string])[] = [
   ["SET search_path = 'inside,main'", 'inside'],
 ]
 
-test('a script comes back from an attached database, whatever the server calls its own', async () => {
+test('USE returns from an attached database, whatever the name of the default database', async () => {
   const place = newPlace()
   const engine = await openLocalEngine({ path: join(place.folder, 'our shop.duckdb') })
   const server = await startPgServer({
@@ -32,7 +32,7 @@ test('a script comes back from an attached database, whatever the server calls i
     await server.close()
     await engine.close()
   })
-  // Each table has a column of its own, so a query in the wrong place fails.
+  // Each table has a unique column, so a query against the wrong schema fails.
   const script = `CREATE TABLE t (home INTEGER); CREATE SCHEMA sales; CREATE TABLE sales.t (sales INTEGER);
 ATTACH ':memory:' AS crm; CREATE TABLE crm.t (crm INTEGER);
 ${WAYS.map(([sql, column]) => `USE crm; ${sql}; SELECT ${column} FROM t;`).join('\n')}

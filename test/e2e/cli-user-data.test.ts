@@ -8,7 +8,7 @@ import { startTestServer } from '../unit/lab/pgwire/harness.js'
 import { goldeneye, newPlace } from './cli.js'
 import { changes, type Dialect, DUCKDB, everythingOn, giveUserData, POSTGRES } from './user-data.js'
 
-/** Each names things that the user has; between them they do what can be done to such a thing. */
+/** Scripts that name the user's objects. Together they try every kind of change to such an object. */
 const FILES = join(import.meta.dirname, 'user-files')
 const SHORT = ['--seed', '1', '--confirm', '1', '--reduce-budget', '1s']
 /** A case of every workload. */
@@ -31,9 +31,12 @@ const REPLAY = [
   '--reduce-budget',
   '1s',
 ]
-/** What is left of a case while it is made smaller may name the user's tables where the whole made its own. */
+/**
+ * Once reduction removes a CREATE, the remaining statements may refer to the user's table of the
+ * same name.
+ */
 const REDUCE = ['reduce', join(FILES, 'one-difference.sql'), '--reduce-budget', '3s']
-/** The user has a schema whose name begins as goldeneye's own do. */
+/** The user has a schema whose name also starts with `goldeneye_`. */
 const CLEAN = ['clean', '--older-than', '0']
 
 const IGNORES_PLACES = ['search-path-ignored', 'use-ignored'] as const
@@ -41,9 +44,9 @@ const IGNORES_PLACES = ['search-path-ignored', 'use-ignored'] as const
 /** A busy machine takes ten times as long. */
 const PATIENT = { timeout: 600_000 }
 
-/** Agreement, findings, or nothing decided: the command has done its work. */
+/** Exit codes of a command that completed: agreement, findings or inconclusive. */
 const DONE = [0, 1, 3]
-/** Nothing is run where a case cannot have a place of its own. */
+/** The command refuses to run if a case cannot get its own schema. */
 const REFUSED = [2]
 
 interface Asked {
@@ -61,7 +64,10 @@ async function expectLeftAlone({ args, url, dialect, codes = DONE }: Asked): Pro
   expect(codes, stdout + stderr).toContain(code)
 }
 
-/** A server that has the user's data and then begins to ignore what it acknowledges. */
+/**
+ * Starts a server with the user's data, then enables the mutants, which acknowledge statements but
+ * ignore them.
+ */
 async function duckdbServer(mutants: readonly MutantName[]): Promise<string> {
   const mutations = new Set<MutantName>()
   const server = await startTestServer({}, mutations)
@@ -88,12 +94,12 @@ test.each([
   readonly args: readonly string[]
   readonly mutants: readonly MutantName[]
   readonly codes: readonly number[]
-}[])('goldeneye $args.0 leaves what a user has as it was, $mutants', PATIENT, async (row) => {
+}[])('goldeneye $args.0 leaves user data unchanged, $mutants', PATIENT, async (row) => {
   const { args, mutants, codes } = row
   await expectLeftAlone({ args, url: await duckdbServer(mutants), dialect: DUCKDB, codes })
 })
 
-onPostgres('a PostgreSQL is left as it was, too', PATIENT, async () => {
+onPostgres('leaves user data in PostgreSQL unchanged', PATIENT, async () => {
   const server = await startPostgres({ settings: () => ({ max_prepared_transactions: '10' }) })
   if ('reason' in server) throw new Error(server.reason)
   onTestFinished(server.stop)
@@ -105,7 +111,7 @@ onPostgres('a PostgreSQL is left as it was, too', PATIENT, async () => {
   }
 })
 
-test('goldeneye replay leaves files of the machine as they were', PATIENT, async () => {
+test('goldeneye replay leaves local files unchanged', PATIENT, async () => {
   const place = newPlace()
   const files = join(place.folder, 'files')
   mkdirSync(files)

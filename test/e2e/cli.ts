@@ -7,14 +7,14 @@ import { expect, onTestFinished } from 'vitest'
 import { MAIN } from './built.js'
 import { OneProcess } from './one-process.js'
 
-/** A place of its own for the commands of one test: their working directory, and where temporary files go. */
+/** One test's working directory and temporary directory. */
 export interface Place {
   readonly folder: string
-  /** TMPDIR of the commands; whatever they leave there was forgotten. */
+  /** The commands' TMPDIR. Anything left in it is a leak. */
   readonly temporary: string
 }
 
-/** Gone when the test ends. */
+/** Creates the folders, which are removed when the test ends. */
 export function newPlace(): Place {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-cli-e2e-'))
   const temporary = join(folder, 'tmp')
@@ -25,13 +25,13 @@ export function newPlace(): Place {
 
 /** How a command ended. */
 export interface Ended {
-  /** As a shell has it: 128 and the number of the signal that ended it. */
+  /** As in a shell, 128 or more if a signal killed the process. */
   readonly code: number
   readonly stdout: string
   readonly stderr: string
 }
 
-/** A command under way. */
+/** A running command. */
 export interface Running {
   readonly pid: number
   readonly ended: Promise<Ended>
@@ -40,7 +40,7 @@ export interface Running {
   readonly kill: (signal: NodeJS.Signals) => void
 }
 
-/** Starts the compiled command, as `npx --no-install goldeneye` does; it is ended with the test. */
+/** Starts the compiled command, like `npx --no-install goldeneye`. It is killed when the test ends. */
 export function start(
   place: Place,
   args: readonly string[],
@@ -91,7 +91,7 @@ function exitCode(code: number | null, signal: NodeJS.Signals | null): number {
 /** One process for the commands of all test files that this worker runs. */
 const commands = new OneProcess()
 
-/** Runs a command to its end, in a process that has run others before. */
+/** Runs a command to completion in the shared process. */
 export async function goldeneye(
   place: Place,
   args: readonly string[],
@@ -107,13 +107,13 @@ export async function goldeneye(
   return { code: exitCode(code, signal), stdout, stderr }
 }
 
-/** One sentence and the next step on stderr, exit code 2, and nothing half-written. */
+/** Asserts a usage error: one sentence and a next step on stderr, exit code 2, and no files left behind. */
 export function expectMistake(
   place: Place,
   { code, stdout, stderr }: Ended,
   expected: { readonly says: string; readonly next: string },
 ): void {
-  // Where an endpoint takes its time, it is said what is waited for.
+  // Ignore the progress lines that are printed while waiting for a slow endpoint.
   const said = stderr.replaceAll(/^(?:starting|[^\n]+ Waiting up to) [^\n]+ \.\.\.\n/gm, '')
   expect(said).toMatch(/^goldeneye: [^\n]+\n {2}next: [^\n]+\n$/)
   const [sentence = '', next = ''] = said.split('\n')
@@ -125,10 +125,10 @@ export function expectMistake(
   expect(readdirSync(place.temporary)).toEqual([])
 }
 
-/** A look may read every process of the machine, or all events of a run. */
+/** Each poll may read every process on the machine, or all events of a run. */
 const LOOK_MS = 100
 
-/** Waits until something is so. The command's end, or the test's time limit, is the limit. */
+/** Polls until `look` returns a value. Fails if the command exits first or the test times out. */
 export async function until<T>(running: Running, look: () => T | undefined): Promise<T> {
   let isOver = false
   void running.ended.then(() => {
@@ -142,7 +142,7 @@ export async function until<T>(running: Running, look: () => T | undefined): Pro
   }
 }
 
-/** The one folder below reports/ that a run has made, once it is there. */
+/** The run's folder in reports/, or undefined if it does not exist yet. */
 export function runFolder(place: Place): string | undefined {
   const reports = join(place.folder, 'reports')
   if (!existsSync(reports)) return undefined
@@ -152,7 +152,7 @@ export function runFolder(place: Place): string | undefined {
 
 export type Event = Readonly<Record<string, unknown>> & { readonly type: string }
 
-/** The whole lines of a run's event log so far. */
+/** The run's events so far, without a partially written last line. */
 export function eventsOf(place: Place): readonly Event[] {
   const file = join(runFolder(place) ?? '', 'events.ndjson')
   if (!existsSync(file)) return []

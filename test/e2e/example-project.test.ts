@@ -6,7 +6,7 @@ import { newPlace } from './cli.js'
 
 const ROOT = join(import.meta.dirname, '../..')
 
-/** The project of examples/money with the packed package, as `npm install` leaves it. */
+/** Copies examples/money and installs the packed package into it, as `npm install` would. */
 function installed(): string {
   const project = newPlace().folder
   cpSync(join(ROOT, 'examples/money'), project, { recursive: true })
@@ -24,7 +24,7 @@ function installed(): string {
   return project
 }
 
-test('a workload and an oracle of the user, in a project of its own', () => {
+test('a custom workload and oracle work in a separate project', () => {
   const project = installed()
   const node = (...args: readonly string[]) => {
     const { status, stdout, stderr } = spawnSync(process.execPath, args, {

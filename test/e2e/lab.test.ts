@@ -40,7 +40,7 @@ async function rows(client: pg.Client, sql: string): Promise<unknown[]> {
   return (await client.query({ text: sql, rowMode: 'array' })).rows
 }
 
-/** What every node that is up answers, in order of their names. */
+/** Runs a query on every node that is up, and returns the results in node name order. */
 async function everywhere(sql: string): Promise<unknown[]> {
   const up = (await lab.status()).filter(({ state }) => state === 'up')
   return Promise.all(up.map(async ({ name }) => rows(await connect(name), sql)))
@@ -51,7 +51,7 @@ function followers(): readonly [string, string] {
   return [first, second]
 }
 
-/** Inserts numbers on a node until it is told to stop, connecting again when it has to; those acknowledged. */
+/** Inserts numbers on a node until stopped, reconnecting as needed, and collects the acknowledged ones. */
 function writer(name: string, table: string, from: number) {
   const acknowledged: number[] = []
   let isOver = false
@@ -89,7 +89,7 @@ async function expectKept(table: string, acknowledged: readonly number[]): Promi
   expect(acknowledged.filter((i) => !kept.has(i))).toEqual([])
 }
 
-test('a write on any node is read on every node, and at once in its own session', async () => {
+test('a write on any node is visible on every node, and immediately in its own session', async () => {
   const [first, second] = followers()
   const a = await connect(first, 'local')
   await a.query('CREATE TABLE own (i INT)')
@@ -132,11 +132,11 @@ test.each([
   'CREATE TABLE x (t TIMESTAMP DEFAULT now())',
   "COPY (SELECT 1) TO 'x.csv'",
   "ATTACH '/tmp/x.duckdb' AS x",
-])('refused with 0A000: %s', async (sql) => {
+])('rejects with 0A000: %s', async (sql) => {
   await expect((await connect('n1')).query(sql)).rejects.toMatchObject({ code: '0A000' })
 })
 
-test('transactions, their errors and temporary tables', async () => {
+test('supports transactions, errors inside them, and temporary tables', async () => {
   const client = await connect(followers()[0])
   await client.query('CREATE TABLE keyed (i INT PRIMARY KEY)')
   await client.query('BEGIN')
@@ -170,7 +170,7 @@ test('a Parse begins the snapshot of a transaction on every node', async () => {
   await other.query('DETACH parsed')
 })
 
-test('a node that is started again has the databases that were attached', async () => {
+test('a restarted node keeps its attached databases', async () => {
   const [first] = followers()
   const client = await connect(lab.leader() ?? '')
   await client.query("ATTACH 'below/a.duckdb' AS in_file")
@@ -184,7 +184,7 @@ test('a node that is started again has the databases that were attached', async 
   await expect(again.query('SELECT * FROM in_file.t')).rejects.toMatchObject({ code: '42P01' })
 })
 
-test('a setting holds for writes on every node', async () => {
+test('a session setting applies to writes on every node', async () => {
   const [follower] = followers()
   const admin = await connect(follower)
   await admin.query('CREATE SCHEMA here')
@@ -196,7 +196,7 @@ test('a setting holds for writes on every node', async () => {
   expect(await everywhere(where)).toEqual(NAMES.map(() => [['here']]))
 })
 
-test('cancels of an idle session change nothing, and one of a running statement fails it alone', async () => {
+test('a cancel request does not affect an idle session, and fails only the running statement', async () => {
   const [follower] = followers()
   const port = lab.endpoints.find(({ name }) => name === follower)?.port ?? 0
   const { client, cancel } = await RawClient.cancellable(port)
@@ -242,7 +242,7 @@ test.each([
   const running = say(slow)
   await cancelUntil(running, cancel)
   expect(await running).toBe('E:57014 Z:E')
-  // A node that goes on with it does not answer here.
+  // A node that was still running the statement would hang here.
   expect(await everywhere('SELECT count(*) FROM held')).toEqual(NAMES.map(() => [['0']]))
   expect(await say('select 1')).toBe('E:25P02 Z:E')
   expect(await say('commit')).toBe('C:ROLLBACK Z:I')
@@ -251,7 +251,7 @@ test.each([
   client.close()
 })
 
-/** Cancels again and again: a single request may come before its statement. */
+/** Cancels repeatedly, because a single request may arrive before its statement. */
 async function cancelUntil(running: Promise<unknown>, cancel: () => Promise<void>): Promise<void> {
   for (let isOver = false; !isOver; ) {
     await cancel()
@@ -259,7 +259,7 @@ async function cancelUntil(running: Promise<unknown>, cancel: () => Promise<void
   }
 }
 
-test('mutants are switched on and off while the lab is up, and a node started again keeps them', async () => {
+test('mutants can be toggled while the lab is up, and survive a node restart', async () => {
   const [follower] = followers()
   const said = () => everywhere("SELECT '', 1.5::double")
   const before = await connect(follower)
@@ -273,7 +273,7 @@ test('mutants are switched on and off while the lab is up, and a node started ag
   await expect(rows(before, 'SELECT 1')).rejects.toThrow()
 })
 
-test('a fault of replication begins and ends while the lab is up', async () => {
+test('a replication mutant can be toggled while the lab is up', async () => {
   const admin = await connect(lab.leader() ?? '')
   await admin.query('CREATE TABLE skipped (i INTEGER)')
   await lab.mutate(new Set(['entry-skipped']))
@@ -302,7 +302,7 @@ test('kill -9 of the leader under writes loses nothing that was acknowledged', a
   )
 })
 
-test('kill -9 of a follower under writes: it catches up', async () => {
+test('a follower catches up after kill -9 under writes', async () => {
   const [first] = followers()
   const client = await connect(lab.leader() ?? '')
   await client.query('CREATE TABLE steady (i INT)')
@@ -328,7 +328,7 @@ test('an empty node is seeded from the snapshot', async () => {
   expect(await rows(await connect(first), 'SELECT sum(i) FROM many')).toEqual([['11175']])
 })
 
-test('a transaction goes on when another node ends, the leader too', async () => {
+test('a transaction survives the death of another node, even the leader', async () => {
   const leader = lab.leader() ?? ''
   const client = await connect(followers()[0])
   await client.query('CREATE TABLE going (i INT)')
@@ -341,10 +341,10 @@ test('a transaction goes on when another node ends, the leader too', async () =>
   expect(await everywhere('SELECT count(*) FROM going')).toEqual(NAMES.map(() => [['2']]))
 })
 
-test('a node that cannot load the snapshot does not start, and says so', async () => {
+test('a node that cannot load the snapshot fails to start with an error', async () => {
   const [first] = followers()
   await lab.stop(first)
-  // Answered when no snapshot is being taken any more.
+  // This write returns only once no snapshot is in progress.
   await (await connect(lab.leader() ?? '')).query('CREATE TABLE settled (i INT)')
   const index = (await lab.status()).find(({ state }) => state === 'up')?.snapshotIndex
   const place = join(directory, 'snapshots', String(index))
@@ -359,7 +359,7 @@ test('a node that cannot load the snapshot does not start, and says so', async (
   expect(await rows(await connect(first), 'SELECT sum(i) FROM many')).toEqual([['11175']])
 })
 
-test('a lab that is closed and started again has its data', async () => {
+test('a lab keeps its data across a restart', async () => {
   const own = mkdtempSync(join(tmpdir(), 'goldeneye-lab-again-'))
   for (const count of ['1', '2']) {
     const again = await startLab({ directory: own, nodes: 1 })

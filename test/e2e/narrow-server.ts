@@ -2,12 +2,12 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 
-/** ReadyForQuery: the login is over. */
+/** ReadyForQuery, which marks the end of the login. */
 const READY = Buffer.from([0x5a, 0, 0, 0, 5])
 
 /**
- * A real DuckDB over the protocol, and a door to it that closes the connection of whoever comes when it is busy: while another
- * client logs in, or as long as another one is there. Gives its URL.
+ * Starts a DuckDB server behind a proxy that drops new connections while it is busy: during another
+ * client's login, or for as long as another client is connected. Returns its URL.
  */
 export async function narrowServer(busy: 'while one logs in' | 'while one is there') {
   const { port: upstream } = await startServer()

@@ -8,7 +8,7 @@ import { libraryOfVersion } from '../../src/targets/duckdb/other-versions.js'
 
 const TIMEOUT_MS = 180_000
 
-test('a DuckDB without newer functions describes and binds all the same', {
+test('describes and binds statements on an old DuckDB that lacks newer API functions', {
   timeout: TIMEOUT_MS,
 }, async ({ skip }) => {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-older-'))

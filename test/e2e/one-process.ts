@@ -4,7 +4,7 @@ import { MAIN } from './built.js'
 
 const PROGRAM = fileURLToPath(new URL('many-commands.mjs', import.meta.url))
 
-/** Ends the output of a command, in which there is none. */
+/** Marks the end of a command's output, which never contains this character. */
 const END = '\0'
 
 export interface CommandLine {
@@ -25,8 +25,8 @@ export interface Exit extends Readonly<Output> {
 }
 
 /**
- * Runs commands in one process, one after the other. A command is over when Node would end a process of its own, so that one
- * that leaves something running does not end here either.
+ * Runs commands sequentially in one shared process. A command finishes only when Node would exit a
+ * dedicated process, so a command that leaks a handle hangs here too.
  */
 export class OneProcess {
   private process: ChildProcess | undefined
@@ -38,7 +38,7 @@ export class OneProcess {
     return ended
   }
 
-  /** Ends the process, and with it a command that does not end by itself. */
+  /** Kills the process, including any command that hangs. */
   kill(): void {
     this.process?.kill('SIGKILL')
   }
@@ -82,7 +82,7 @@ export class OneProcess {
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     })
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8')
-    // It ends when the process of the tests does, which does not wait for it.
+    // The test process does not wait for the child, which exits with it.
     for (const one of [child, child.channel, child.stdout, child.stderr])
       (one as { unref?: () => void } | null | undefined)?.unref?.()
     return child

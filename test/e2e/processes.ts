@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 
-/** A look reads two files of every process of the machine. */
+/** Each poll reads two files for every process on the machine. */
 const LOOK_MS = 100
 
-/** A process as Linux shows it below /proc. */
+/** A process as listed in Linux's /proc. */
 export interface Process {
   readonly pid: number
   readonly parent: number
   readonly commandLine: string
-  /** When it was started, in ticks: numbers of processes begin again from below. */
+  /** The start time in clock ticks. Process ids wrap around, so they do not give the order. */
   readonly started: number
 }
 
@@ -21,10 +21,10 @@ export function descendants(pid: number): readonly Process[] {
   return below(pid)
 }
 
-/** The place of the start in /proc/<pid>/stat behind the name of the command (proc(5), field 22). */
+/** The index of `starttime` in /proc/<pid>/stat, counted after the command name (proc(5), field 22). */
 const STARTED = 19
 
-/** The oldest first. */
+/** All processes, oldest first. */
 function processes(): readonly Process[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
@@ -33,12 +33,12 @@ function processes(): readonly Process[] {
         const stat = readFileSync(`/proc/${name}/stat`, 'utf8')
         const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
         const [state, parent] = fields
-        // One that has ended and was not yet asked for its exit code holds nothing any more.
+        // Ignore zombies, which hold no resources.
         if (state === 'Z') return []
         const started = Number(fields[STARTED])
         return [{ pid: Number(name), parent: Number(parent), commandLine: shown(name), started }]
       } catch {
-        return [] // It has ended in the meantime.
+        return [] // The process has already exited.
       }
     })
     .sort((one, other) => one.started - other.started)
@@ -48,7 +48,7 @@ function shown(pid: string): string {
   return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim()
 }
 
-/** Resolves when none of these is left; the test's time limit is the limit. */
+/** Waits until all these processes have exited. Only the test's timeout limits the wait. */
 export async function untilGone(those: readonly Process[]): Promise<void> {
   const isLeft = ({ pid, commandLine }: Process) =>
     processes().some((one) => one.pid === pid && one.commandLine === commandLine)

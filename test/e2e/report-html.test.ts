@@ -18,7 +18,7 @@ if (!executablePath) {
   console.warn(`SKIPPED: no browser to look at the report with (${BROWSERS.join(', ')})`)
 }
 
-/** What a page did while it was read. */
+/** An open page with the errors and requests that it produced. */
 interface Visit {
   readonly page: Page
   readonly errors: string[]
@@ -72,7 +72,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     return { page, errors, requests }
   }
 
-  test('runs nothing that a value says, and asks nothing of the network', async () => {
+  test('executes no script from a value and makes no network request', async () => {
     const { page, errors, requests } = await visit()
     await page.evaluate('for (const one of document.querySelectorAll("details")) one.open = true')
     expect(errors).toEqual([])
@@ -127,7 +127,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     await page.context().close()
   })
 
-  test('shows the conclusion, both values, the invisible, and what differs in 5000 rows', async () => {
+  test('shows the conclusion, both values, invisible characters, and the differences in 5000 rows', async () => {
     const { page } = await visit()
     expect(await page.locator('h1').textContent()).toMatch(/^3 findings after 30 cases/)
     const type = page.locator('#GE-7f3a9c21')
@@ -147,7 +147,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     await page.context().close()
   })
 
-  test('the JUnit file beside it is XML that a browser can read', async () => {
+  test('the JUnit file is well-formed XML', async () => {
     const { page } = await visit()
     const xml = JSON.stringify(junitXml(summarize(syntheticRun()), 'reports/a-run'))
     const read = `new DOMParser().parseFromString(${xml}, 'application/xml')`
@@ -158,7 +158,7 @@ describe.skipIf(!executablePath)('the HTML report in a browser', () => {
     await page.context().close()
   })
 
-  test('says the same with script blocked', async () => {
+  test('shows the same content with JavaScript disabled', async () => {
     const { page, errors } = await visit({ javaScriptEnabled: false })
     expect(errors).toEqual([])
     expect(await page.locator('#GE-7f3a9c21 mark').count()).toBe(4)

@@ -6,20 +6,21 @@ import { openLocalEngine } from '../../src/lab/local-engine.js'
 import { startPgServer } from '../../src/lab/pgwire/server.js'
 import { ProtocolError } from '../../src/wire/server/protocol-error.js'
 
-/** How such a server answers a statement that fails, and to whom it reports a transaction. */
+/** How the server responds to a failed statement, and to which clients it reports an open transaction. */
 export type ErrorManner = 'reports errors' | 'closes at errors' | 'has a status for each client'
 
 export interface SharedServer {
   readonly url: string
-  /** What clients have sent, with the time. */
+  /** The statements that clients sent, with timestamps. */
   readonly sent: readonly { readonly sql: string; readonly atMs: number }[]
   /** Whether a transaction is open on the connection that all clients share. */
   readonly isInTransaction: () => boolean
 }
 
 /**
- * A real DuckDB over the protocol whose clients share one connection, and with it its transaction, as in small servers that
- * have no sessions. One that closes the connection at errors also says after each statement that no transaction is open.
+ * Starts a DuckDB server whose clients share one connection and therefore one transaction, like
+ * small servers without sessions. With `closes at errors`, it also always reports that no
+ * transaction is open.
  */
 export async function sharedServer(manner: ErrorManner): Promise<SharedServer> {
   const local = await openLocalEngine({ path: ':memory:' })
@@ -41,7 +42,10 @@ export async function sharedServer(manner: ErrorManner): Promise<SharedServer> {
   }
 }
 
-/** A real DuckDB behind a pool of one connection, which a client keeps from its BEGIN to the end of its transaction. */
+/**
+ * Starts a DuckDB server with a pool of one connection, which a client holds for the whole of a
+ * transaction.
+ */
 export async function serverWithPoolOfOne(): Promise<string> {
   const local = await openLocalEngine({ path: ':memory:' })
   const pool = pLimit(1)

@@ -3,54 +3,54 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { onTestFinished } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 
-/** What a server does once it was sent a certain text. */
+/** How the server misbehaves once it receives the trigger text. */
 export type Manner =
-  /** Its process ends: every connection is closed, and nothing listens. */
+  /** Simulates a crash: closes every connection and stops listening. */
   | 'ends'
-  /** It sends the answer, and then its process ends. */
+  /** Sends the response, then crashes. */
   | 'answers and ends'
-  /** It goes on listening, and closes each connection at its first query. */
+  /** Keeps listening, but closes each connection at its first query. */
   | 'serves nobody'
-  /** Only the connection is closed. */
+  /** Closes only this connection. */
   | 'hangs up'
-  /** It says no more on this connection, and never closes its own end, whatever the client does. */
+  /** Half-closes this connection, and never closes it fully, whatever the client does. */
   | 'closes its half'
-  /** It agrees to encrypt the connection, and then does not. */
+  /** Accepts the TLS request, but never performs the handshake. */
   | 'agrees to TLS and falls silent'
   | 'refuses the login'
-  /** No connection says anything any more, and new ones are accepted. */
+  /** Stops responding on all connections, but still accepts new ones. */
   | 'falls silent'
-  /** Only this connection says nothing any more. */
+  /** Stops responding on this connection only. */
   | 'does not answer'
-  /** From then on each answer is that of the statement before. */
+  /** From then on, sends the previous statement's response for each statement. */
   | 'answers late'
   | 'sends errors without SQLSTATE'
-  /** It executes the statement and answers with an error, each time. */
+  /** Executes the statement but returns an error, every time. */
   | 'fails when it is done'
-  /** It goes on with its answer, a byte at a time. */
+  /** Sends the response slowly, one byte at a time. */
   | 'drips'
   | 'notices without end'
   | 'rows without end'
 
 export interface UnrulyOptions {
   readonly does: Manner
-  /** What is in the bytes that the client sends. */
+  /** The trigger: a pattern matched against the bytes that the client sends. */
   readonly at: RegExp
-  /** So often it has to be there before the server misbehaves; once without it. */
+  /** How many times the trigger must match before the server misbehaves. Defaults to 1. */
   readonly fromTime?: number
-  /** Errors have no SQLSTATE from the start, which is something to look into. */
+  /** Omits the SQLSTATE from all errors, which gives goldeneye a mismatch to triage. */
   readonly lacksSqlstate?: boolean
-  /** A server whose process has ended is there again after so long; never without it. */
+  /** A crashed server comes back after this delay. By default it stays down. */
   readonly backAfterMs?: number
-  /** For `answers and ends`: the time between the two. */
+  /** For `answers and ends`: the delay between the response and the crash. */
   readonly endsAfterMs?: number
-  /** It is there again when this file is. */
+  /** A crashed server comes back once this file exists. */
   readonly backWithFile?: string
-  /** The port of the server to which it forwards. By default a new DuckDB is started for that. */
+  /** The port of the server to forward to. By default, a new DuckDB server is started. */
   readonly upstream?: number
 }
 
-/** A real DuckDB over the protocol, and a way to it that misbehaves; gone when the test ends. */
+/** Starts a misbehaving proxy in front of a DuckDB server. It stops when the test ends. */
 export async function unrulyServer(options: UnrulyOptions): Promise<UnrulyServer> {
   const port = options.upstream ?? (await startServer()).port
   const server = new UnrulyServer(port, options)
@@ -66,7 +66,7 @@ const LOOK_MS = 20
 
 export class UnrulyServer {
   port = 0
-  /** How often it was sent what it misbehaves at. */
+  /** How many times the trigger has matched. */
   times = 0
   /** When a client last sent anything. */
   heardMs = 0
@@ -246,7 +246,7 @@ export class UnrulyServer {
     this.timers.add(timer)
   }
 
-  /** As fast as the client reads. */
+  /** Repeats a message as fast as the client reads it. */
   private flood(client: Socket, one: Buffer): void {
     const many = Buffer.concat(Array.from({ length: 1000 }, () => one))
     const pour = () => {
@@ -257,7 +257,7 @@ export class UnrulyServer {
   }
 }
 
-/** The field of the code becomes a hint, which is as long. */
+/** Turns the SQLSTATE field into a hint field, which keeps the message length. */
 function withoutSqlstate(bytes: Buffer): Buffer {
   const text = bytes.toString('latin1').replaceAll(/C([0-9A-Z]{5}\0M)/g, 'H$1')
   return Buffer.from(text, 'latin1')

@@ -1,20 +1,20 @@
 import pg from 'pg'
 
-/** A user's own tables, in the names that workloads, reduced cases and people's scripts have as well. */
+/** The user's tables. Their names are also common in workloads, reduced cases and scripts. */
 const TABLES = ['t', 't0', 'products', 'invoices', 'orders', 'customers', 'fruit', 'users']
 
-/** How an endpoint makes and lists what a user may have there. */
+/** The SQL that creates and lists a user's objects on one kind of endpoint. */
 export interface Dialect {
-  /** Makes the schemas and databases that are not there from the start. */
+  /** Statements that create the schemas and databases that do not exist initially. */
   readonly places: readonly string[]
   /** Every schema that an input can name. */
   readonly schemas: readonly string[]
   readonly makeFunction: (schema: string) => string
-  /** Sent when everything else is there. */
+  /** Statements to run after everything else is created. */
   readonly last?: readonly string[]
-  /** One line for each thing that there is, with its definition. */
+  /** A query that returns one line per object, with its definition. */
   readonly things: string
-  /** The tables, as they are written behind FROM. */
+  /** A query that returns the quoted name of each table. */
   readonly tables: string
 }
 
@@ -85,7 +85,7 @@ export const POSTGRES: Dialect = {
     WHERE relkind IN ('r', 'p') AND ${OWN_NAMESPACE}`,
 }
 
-/** A user's tables, views, sequences and functions, the same in every schema. */
+/** Creates the same user tables, views, sequences and functions in every schema. */
 export async function giveUserData(url: string, dialect: Dialect): Promise<void> {
   await connected(url, async (client) => {
     for (const sql of dialect.places) await client.query(sql)
@@ -109,7 +109,7 @@ function thingsOf(schema: string): readonly string[] {
   ]
 }
 
-/** All that there is on an endpoint, the user's or not: names, definitions and rows, sorted. */
+/** A sorted snapshot of all objects on an endpoint, whoever owns them: names, definitions and rows. */
 export async function everythingOn(url: string, dialect: Dialect): Promise<readonly string[]> {
   return connected(url, async (client) => {
     const things = await firstColumn(client, dialect.things)
@@ -122,7 +122,7 @@ export async function everythingOn(url: string, dialect: Dialect): Promise<reado
   })
 }
 
-/** What is no longer as it was, and what is there instead or beside it. */
+/** Compares two snapshots: `gone` has the removed lines, and `left` has the added ones. */
 export function changes(
   before: readonly string[],
   after: readonly string[],
@@ -130,7 +130,7 @@ export function changes(
   return { gone: without(before, after), left: without(after, before) }
 }
 
-/** Equal lines count: a table may have a row twice. */
+/** Multiset difference, because a table may contain duplicate rows. */
 function without(lines: readonly string[], others: readonly string[]): readonly string[] {
   const remaining = [...others]
   return lines.filter((line) => {

@@ -25,7 +25,7 @@ const RIGHT: Rows = {
   rows: [['7', 'true', '[7]']],
 }
 
-/** The answer as an oracle of a user gets it. */
+/** The result as a custom oracle receives it. */
 function seen(answer: Rows): Rows {
   const history = { records: [{ outcomes: [answer] }] } as unknown as History
   const evidence = { reference: history, subject: history } as Evidence
@@ -35,7 +35,7 @@ function seen(answer: Rows): Rows {
 test.each([
   ['text', IN_TEXT],
   ['binary', IN_BINARY],
-])('an oracle reads values that came in %s, and so do those that decode them', (_, sent) => {
+])('a custom oracle gets decoded %s values, and decoding them again changes nothing', (_, sent) => {
   const { rows, columns } = seen(sent)
   expect(rows).toEqual([['7', 'true', '[7]']])
   expect(columns.map(({ type }) => type.kind === 'pg' && type.oid)).toEqual([20, 16, 1016])
@@ -45,7 +45,7 @@ test.each([
   expect(both.subject).toEqual(both.reference)
 })
 
-test('what is no value of its type stays as it came', () => {
+test('leaves a cell unchanged if it is invalid for its type', () => {
   const broken = { ...IN_BINARY, rows: [['\0', '\u0001', null]] }
   expect(seen(broken).rows).toEqual([['\0', 'true', null]])
   expect(seen(broken).columns[0]).toEqual(IN_BINARY.columns[0])

@@ -1,4 +1,4 @@
-/** The names that released versions export. Users' programs import them, so the compiler refuses to lose one. */
+/** The names that released versions export. Users import them, so removing one must fail the type check. */
 export type {
   Agree,
   AnySchema,

@@ -10,7 +10,7 @@ test.each([
   ['error-classes.case.sql', 'error-classes.json'],
   ['by-hand.case.sql', 'by-hand.json'],
   ['plain.sql', 'plain.json'],
-])('%s means what it meant', (file, meaning) => {
+])('%s still parses to the same case', (file, meaning) => {
   const expected = JSON.parse(storedText(`cases/${meaning}`))
   expect(parseCase(storedText(`cases/${file}`), file)).toEqual(expected)
 })
@@ -20,12 +20,12 @@ test('a blob is decoded to the whole case', () => {
   expect(decodeBlob(storedText('cases/everything.blob'))).toEqual(expected)
 })
 
-test.each(['lab', 'everything'])('the profile %s is read whole', (name) => {
+test.each(['lab', 'everything'])('reads every field of the profile %s', (name) => {
   const file = `profiles/${name}.profile.json`
   expect(readProfileFile(storedPath(file))).toEqual(JSON.parse(storedText(file)))
 })
 
-test('a profile says of its endpoint what it said', () => {
+test('a stored profile still describes its endpoint the same way', () => {
   const profile = profileFromFile(storedPath('profiles/everything.profile.json'))
   expect(profile).toMatchObject({
     name: 'everything',
@@ -47,7 +47,7 @@ test('a profile says of its endpoint what it said', () => {
   })
 })
 
-test('a config file has all its settings', () => {
+test('reads every setting of a stored config file', () => {
   const file = 'settings/goldeneye.config.json'
   expect(loadConfig(storedPath(file))).toEqual(JSON.parse(storedText(file)))
 })

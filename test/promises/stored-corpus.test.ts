@@ -11,7 +11,7 @@ import { newFolder, printedBy, storedCopy, storedPath, storedText } from './stor
 const CORPUS = storedPath('corpus')
 const KNOWN = join(CORPUS, 'known')
 
-/** The endpoint on which the stored finding was found. */
+/** An endpoint with the bug that caused the stored finding. */
 let lab: Lab
 let targets: { readonly subject: string; readonly profile: string }
 
@@ -62,7 +62,7 @@ test('a corpus is listed', async () => {
   ])
 })
 
-test('the index of a corpus knows its cases and the last choice', () => {
+test('a stored feature index keeps its cases and the last selection', () => {
   const name = 'corpus/features.ndjson'
   const lines: { key?: string }[] = storedText(name)
     .trimEnd()
@@ -87,7 +87,7 @@ test('a corpus is checked, with its known difference and the profile of the endp
   expect(code).toBe(0)
 })
 
-test('a finding shows again under its name when its run is replayed', async () => {
+test('a stored finding reproduces with the same id', async () => {
   const out = storedCopy('runs')
   const flags = { ...targets, known: false as const, out, reduceBudget: '0s', quiet: true }
   const { code } = await printedBy(() => replay(['GE-fa5f5fab'], flags))

@@ -10,16 +10,16 @@ import { differenceKeyOf } from '../../src/triage/identity/difference-key.js'
 import { evidenceOf, type Side, stateOf } from '../unit/oracles/evidence.js'
 import { storedPath, storedText } from './stored.js'
 
-/** The answers of both sides that show a stored known difference. */
+/** The results of both sides that reproduce a stored known difference. */
 interface StoredAnswers {
   readonly oracle: string
   readonly statements: readonly string[]
-  /** All statements are one, sent in several ways. */
+  /** Set if all statements are the same statement, sent in different protocol modes. */
   readonly same?: string
   readonly reference: readonly Outcome[]
   readonly subject: readonly Outcome[]
   readonly status?: readonly [reference: TransactionStatus, subject: TransactionStatus]
-  /** The objects on each node in the end. */
+  /** The final objects on each node. */
   readonly state?: readonly (readonly Record<string, string>[])[]
 }
 
@@ -27,7 +27,7 @@ const answers: Readonly<Record<string, StoredAnswers>> = JSON.parse(
   storedText('known/answers.json'),
 )
 
-/** An error has the class that it gets today. */
+/** Reclassifies a stored error with the current code. */
 function asReceived(outcome: Outcome): Outcome {
   if (outcome.kind !== 'error' || outcome.sqlstate === undefined) return outcome
   return { ...outcome, errorClass: classOfPgError(outcome.sqlstate, outcome.message) }
@@ -42,7 +42,10 @@ function sideOf(stored: StoredAnswers, index: 0 | 1): Side {
   }
 }
 
-/** The mismatch that the oracle sees today in stored answers, as known differences are compared with it. */
+/**
+ * Judges stored results with the current oracle, and returns the key that known differences are
+ * matched against.
+ */
 function seenToday(stored: StoredAnswers) {
   const more = stored.same === undefined ? {} : { same: stored.same }
   const statements = stored.statements.map((sql) => statement(sql, more))
@@ -54,12 +57,12 @@ function seenToday(stored: StoredAnswers) {
 
 const known: readonly KnownCase[] = await loadKnown(storedPath('known'))
 
-test('every stored known difference has its answers', () => {
+test('every stored known difference has stored results', () => {
   expect(known.map(({ name }) => name).sort()).toEqual(Object.keys(answers).sort())
 })
 
 test.each(known.map((one) => [one.name, one] as const))(
-  '%s is recognised, and nothing else',
+  '%s matches its own results and no others',
   (name, { known: { match } }) => {
     const covered = Object.entries(answers).filter(([, one]) => covers(match, seenToday(one)))
     expect(covered.map(([other]) => other)).toEqual([name])

@@ -11,11 +11,11 @@ import { printedBy, storedCopy, storedPath } from './stored.js'
 const CASE = storedPath('reductions/interrupted.sql')
 const JOURNAL = 'reductions/e987020ba9e5f4b7fd8411b35fe81e30.ndjson'
 const SUBJECT = 'duckdb:perturbed=vectors'
-/** The version of DuckDB that gave the answers in the journal, and how many there are. */
+/** The DuckDB version that produced the journal's results, and their number. */
 const DUCKDB = '1.5.6'
 const ANSWERS = 9
 
-test('a journal belongs to its case and its targets', async () => {
+test('a stored journal still matches its case and targets', async () => {
   const loaded = await loadCase(CASE)
   const key = {
     tool: '0.1.0',
@@ -29,7 +29,7 @@ test('a journal belongs to its case and its targets', async () => {
   expect(journal).toMatchObject({ size: ANSWERS, unused: undefined })
 })
 
-test('an interrupted reduction goes on with the answers that it had', async () => {
+test('an interrupted reduction resumes from its stored results', async () => {
   const journal = storedCopy(JOURNAL)
   const flags = { subject: SUBJECT, workers: '1', journal }
   const { code, stdout, stderr } = await printedBy(() => reduce(CASE, flags))
@@ -37,7 +37,7 @@ test('an interrupted reduction goes on with the answers that it had', async () =
   expect(stdout).toContain("SELECT current_setting('debug_verify_vector');\n")
   expect(stdout).not.toContain('CREATE')
   expect(existsSync(journal)).toBe(true)
-  // Another DuckDB may answer otherwise, so it begins again and says so.
+  // A different DuckDB version may give different results, so the reduction starts over and reports that.
   if (installedDuckDB().startsWith(`${DUCKDB}-`)) {
     expect(stderr).toContain(`${ANSWERS} answers are known`)
     expect(stderr).toContain(`${ANSWERS} more known from the journal`)

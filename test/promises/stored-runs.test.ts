@@ -13,7 +13,7 @@ import { newFolder, printedBy, storedCopy, storedPath, storedText } from './stor
 const FIRST = '2026-12-21T150815Z-first-d113'
 const EVERY_EVENT = '2026-11-22T102407Z-every-event-a1b2'
 
-test.each([FIRST, EVERY_EVENT])('the events of %s are read whole', (run) => {
+test.each([FIRST, EVERY_EVENT])('reads every event of %s', (run) => {
   const log = `runs/${run}/events.ndjson`
   const written = storedText(log).trimEnd().split('\n')
   const events = readEvents(storedPath(log))
@@ -22,7 +22,7 @@ test.each([FIRST, EVERY_EVENT])('the events of %s are read whole', (run) => {
     expect(events[index]).toMatchObject(JSON.parse(line))
 })
 
-test('the reports of a run are made again, with its finding', async () => {
+test('regenerates the reports of a stored run, with its finding', async () => {
   const run = storedCopy(`runs/${FIRST}`)
   const { code, stdout } = await printedBy(() => report(run))
   expect(code).toBe(0)
@@ -34,7 +34,7 @@ test('the reports of a run are made again, with its finding', async () => {
   expect(read(smallest)).toBe(storedText(`runs/${FIRST}/${smallest}`))
 })
 
-test('a run with every event has all its findings, and says how it ended', () => {
+test('a run with every event type keeps all its findings and its exit code', () => {
   const run = storedCopy(`runs/${EVERY_EVENT}`)
   const { findings, exitCode, finished } = renderRun(run)
   expect(findings.map(({ id, status }) => [id, status])).toEqual([
@@ -46,14 +46,14 @@ test('a run with every event has all its findings, and says how it ended', () =>
   expect(readdirSync(join(run, 'findings'))).toHaveLength(findings.length)
 })
 
-test('a run says how often it saw a known difference', () => {
+test('counts how often a stored run matched a known difference', () => {
   const events = readEvents(storedPath(`runs/${EVERY_EVENT}/events.ndjson`))
   expect([...knownUse([events], 10)]).toEqual([
     ['sum-of-decimals', { counted: 1, seen: 1, shows: ['DECIMAL(38,2) became oid 701'] }],
   ])
 })
 
-test('a finding is found by its id, with the target that showed it', () => {
+test('looks up a finding by id, with its original target', () => {
   const file = caseOfFinding('GE-fa5f5fab', storedPath('runs'))
   expect(onTargetsOf([file], {})).toEqual({ subject: 'lab:mutant=nulls-order-swapped' })
 })

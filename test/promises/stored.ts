@@ -15,7 +15,7 @@ export function storedText(name: string): string {
   return readFileSync(storedPath(name), 'utf8')
 }
 
-/** An empty folder that is deleted when the test ends, or at another end. */
+/** Creates an empty folder that is deleted when the test ends, or by another hook such as `afterAll`. */
 export function newFolder(atEnd: (remove: () => void) => void = onTestFinished): string {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-stored-'))
   atEnd(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))

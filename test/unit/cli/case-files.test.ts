@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { anyCasesIn } from '../../../src/cli/case-files.js'
 
-test('the cases of a project are not those of its packages, unless their folder is named', () => {
+test('skips cases in node_modules unless that folder is named', () => {
   const project = mkdtempSync(join(tmpdir(), 'goldeneye-'))
   onTestFinished(() => rmSync(project, { recursive: true }))
   const [own, others] = ['sql/own.sql', 'node_modules/goldeneye/corpus/a.case.sql']

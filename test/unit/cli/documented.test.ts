@@ -13,7 +13,10 @@ const PAGES = [
 const top = new Command('goldeneye')
 addVerbs(top, () => undefined)
 
-/** Flags of a documented command that it does not have; everything if there is no such command. */
+/**
+ * Returns the unknown flags in a documented command line, or the whole line if the command does not
+ * exist.
+ */
 function unknownIn(line: string): readonly string[] {
   let command = top
   for (const word of line.split(' ')) {
@@ -26,7 +29,7 @@ function unknownIn(line: string): readonly string[] {
   return flags.filter((flag) => !command.options.some(({ long }) => long === flag))
 }
 
-test.each(PAGES)('%s has only commands and flags that there are', (page) => {
+test.each(PAGES)('%s uses only commands and flags that exist', (page) => {
   const text = readFileSync(join(ROOT, page), 'utf8')
   const lines = [
     ...text.matchAll(/\bnpx --no-install goldeneye ([a-z](?:(?! \| npx)[^`\n])*)/g),
@@ -34,7 +37,7 @@ test.each(PAGES)('%s has only commands and flags that there are', (page) => {
   expect(lines.flatMap(unknownIn)).toEqual([])
 })
 
-test('docs/extending.md has each name that is exported for users', () => {
+test('docs/extending.md mentions every public export', () => {
   const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
   const [forUsers = ''] = read('src/building-blocks.ts').split('/** @internal')
   const listed = [...forUsers.matchAll(/^export .*\{(.*)\}/gm)].flatMap(([, names = '']) =>

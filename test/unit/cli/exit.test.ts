@@ -2,16 +2,19 @@ import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { EXIT, explain } from '../../../src/cli/exit.js'
 
-test.runIf(process.platform === 'linux')('a full disk is no bug of goldeneye', () => {
-  let said = ''
-  let exitCode: number | undefined
-  try {
-    writeFileSync('/dev/full', 'x')
-  } catch (error) {
-    exitCode = explain(error, (text) => {
-      said += text
-    })
-  }
-  expect(exitCode).toBe(EXIT.inconclusive)
-  expect(said).toMatch(/^goldeneye: the disk is full: [^\n]+\n {2}next: make room there[^\n]+\n$/)
-})
+test.runIf(process.platform === 'linux')(
+  'reports a full disk as inconclusive, not as a goldeneye bug',
+  () => {
+    let said = ''
+    let exitCode: number | undefined
+    try {
+      writeFileSync('/dev/full', 'x')
+    } catch (error) {
+      exitCode = explain(error, (text) => {
+        said += text
+      })
+    }
+    expect(exitCode).toBe(EXIT.inconclusive)
+    expect(said).toMatch(/^goldeneye: the disk is full: [^\n]+\n {2}next: make room there[^\n]+\n$/)
+  },
+)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { onTargetsOf } from '../../../src/cli/one-case.js'
 
-/** The case file of a finding of a run with these flags. */
+/** Creates a run with these target flags and returns the path of a finding's case file in it. */
 function findingOf(targetFlags: readonly string[]): string {
   const run = mkdtempSync(join(tmpdir(), 'goldeneye-found-'))
   onTestFinished(() => rmSync(run, { recursive: true, force: true }))
@@ -14,7 +14,7 @@ function findingOf(targetFlags: readonly string[]): string {
   return join(folder, 'case.sql')
 }
 
-test('a finding is run again on the targets on which it was found', () => {
+test('replays a finding on the targets of its original run', () => {
   const file = findingOf(['--subject', 'lab:mutant=nan-as-null', '--profile', 'lab'])
   const found = { subject: 'lab:mutant=nan-as-null', profile: 'lab' }
   expect(onTargetsOf([file], {})).toEqual(found)
@@ -24,7 +24,7 @@ test('a finding is run again on the targets on which it was found', () => {
   expect(onTargetsOf(['mine.sql'], {})).toEqual({})
 })
 
-test('findings of different targets have to be told where to run', () => {
+test('requires an explicit target for findings from different targets', () => {
   const files = [findingOf(['--subject', 'lab']), findingOf(['--subject', 'postgres'])]
   expect(() => onTargetsOf(files, {})).toThrow('different targets')
 })

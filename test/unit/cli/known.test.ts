@@ -44,7 +44,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
 })
 
-/** What a verb prints to stdout, and its exit code. */
+/** Runs a command and returns its exit code and stdout. */
 async function said(verb: () => Promise<number>): Promise<readonly [code: number, text: string]> {
   const { code, stdout } = await printedBy(verb)
   return [code, stdout]
@@ -62,7 +62,7 @@ function latest(name: string): string {
 test.each([
   ["SELECT '' AS v;", false],
   ["CREATE TABLE t AS SELECT '' AS v;\nSELECT v FROM t;", true],
-])('known add of %j warns that other faults are accepted, too: %s', async (text, isWarned) => {
+])('known add of %j warns that it may also accept other bugs: %s', async (text, isWarned) => {
   const script = join(folder, `warned-${isWarned}.sql`)
   writeFileSync(script, text)
   const flags = { ...targets, known: `${script}.known`, issue: '#7', reason: 'no', quiet: true }
@@ -70,7 +70,7 @@ test.each([
   expect([code, stderr.includes('also from another fault')]).toEqual([0, isWarned])
 })
 
-test('a finding is accepted, counted and no finding any more, until it is stale', async () => {
+test('a known difference is counted instead of reported, and becomes stale after a fix', async () => {
   const [first] = await replayed()
   expect(first).toBe(1)
   const id = JSON.parse(latest('report.json')).findings[0].id as string
@@ -107,7 +107,7 @@ test('a finding is accepted, counted and no finding any more, until it is stale'
   expect(list).toContain('expired 2020-01-01')
 
   await lab.mutate(new Set())
-  // What is for another profile is replayed on a configured target of that profile.
+  // A known difference for a different profile is replayed on a configured target with that profile.
   const config = join(folder, 'goldeneye.config.json')
   writeFileSync(config, JSON.stringify({ targets: { own: { kind: 'duckdb' } } }))
   const text = readFileSync(path.trim(), 'utf8').replace('profile=lab', 'profile=duckdb')

@@ -824,7 +824,7 @@ test('a list that comes in two notations is not called a wrong value', () => {
   )
 })
 
-test('an error that does not come after a Flush is named so', () => {
+test('says so if an error is not delivered after a Flush', () => {
   const step = { text: 'FROM none', delivery: 'extended messages=PDHBE' }
   expect(headline({ mismatch: 'hang', reference: 'error catalog: no' }, step)).toBe(
     'an error does not come to a client that waits for it after a Flush in the extended protocol with the messages Parse, Describe, Flush, Bind, Execute',
@@ -858,12 +858,12 @@ test.each([
     ['a: DROP TABLE t', 'a: COMMIT'],
     { observed: `closed${LOST_SINCE}gone` },
   ],
-])('a server that ends: %s', (expected, lines, more) => {
+])('describes a crash as: %s', (expected, lines, more) => {
   const { steps, stepIndex } = history(...lines)
   expect(headline({ mismatch: 'crash', stepIndex }, {}, { steps, ...more })).toBe(expected)
 })
 
-test('a failed statement that has no effect has not aborted its transaction', () => {
+test('reports a failed statement without effect as a transaction that was not aborted', () => {
   const said = (answer: string) => {
     const { steps, stepIndex } = history('a: BEGIN', `a: DROP TABLE u -> ${answer}`, 'a: FROM t')
     const diagnosis = 'an earlier DROP TABLE has no effect'
@@ -875,7 +875,7 @@ test('a failed statement that has no effect has not aborted its transaction', ()
   ])
 })
 
-test('the statement before a plain query is named with its delivery', () => {
+test('names the statement before a plain query with its protocol mode', () => {
   const { steps, stepIndex } = history('a: CREATE TABLE t (c INT)', 'a: SELECT 0 FROM t')
   const sent = steps.map((one, at) => (at === 0 ? { ...one, delivery: 'extended' } : one))
   const mismatch = { mismatch: 'outcome', stepIndex, subject: 'error internal XX000: ' }
@@ -884,7 +884,7 @@ test('the statement before a plain query is named with its delivery', () => {
   )
 })
 
-test('of a value that differs between two deliveries, neither is blamed', () => {
+test('blames neither protocol mode if a value differs between two', () => {
   const mismatch = {
     mismatch: 'value',
     summary: 'sent in two ways, (0) became (0.00)',
@@ -896,7 +896,7 @@ test('of a value that differs between two deliveries, neither is blamed', () => 
   )
 })
 
-test('a UNION with a NULL member is not called a text', () => {
+test('does not describe a UNION with a NULL member as text', () => {
   const mismatch = { mismatch: 'value', summary: '(?"NULL") became (NULL)' }
   const sighting = { skeleton: '', types: [], shows: 'UNION: a value became NULL' }
   expect(headline(mismatch, { text: 'FROM t' }, { sighting, ...SMALLEST })).toBe(
@@ -904,7 +904,7 @@ test('a UNION with a NULL member is not called a text', () => {
   )
 })
 
-test("an oracle's own words get the delivery that the smallest case needs", () => {
+test("adds the protocol mode that the minimal case needs to an oracle's own summary", () => {
   const said = (delivery: string | undefined, more: object) =>
     headline(
       { mismatch: 'tag', summary: 'it lies' },

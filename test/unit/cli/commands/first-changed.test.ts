@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { firstChanged } from '../../../../src/cli/commands/bisect/bisect.js'
 
-test('the first item that differs, with few questions', () =>
+test('finds the first differing item in a logarithmic number of checks', () =>
   fc.assert(
     fc.asyncProperty(fc.integer({ min: 2, max: 60 }), fc.nat(), async (count, random) => {
       const first = 1 + (random % (count - 1))
@@ -17,7 +17,7 @@ test('the first item that differs, with few questions', () =>
     }),
   ))
 
-test('undefined where the last one does not differ, or there is no other', async () => {
+test('returns undefined if the last item does not differ or there is only one item', async () => {
   expect(await firstChanged([1, 2, 3], async () => false)).toBeUndefined()
   expect(await firstChanged([1], async () => true)).toBeUndefined()
 })

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { addVerbs, refuseFlagsAsValues } from '../../../../src/cli/commands/commands.js'
 import { UsageError } from '../../../../src/model/errors.js'
 
-/** Every flag with a value, of every verb: `run --out`, `corpus minimize --merge`. */
+/** Lists every flag that takes a value, in every subcommand: `run --out`, `corpus minimize --merge`. */
 function flagsWithValues(command: Command, path: readonly string[] = []): readonly string[][] {
   const own = command.options.filter(({ required }) => required)
   return [
@@ -18,7 +18,7 @@ function allVerbs(): Command {
   return program
 }
 
-test('no verb takes a flag for the value of another one', async () => {
+test('no subcommand accepts a flag as the value of another flag', async () => {
   const flags = flagsWithValues(allVerbs())
   expect(flags.length).toBeGreaterThan(80)
   for (const words of flags) {
@@ -35,7 +35,7 @@ test.each([
   [['--some', 'a', 'b', '--flag'], { some: ['a', 'b'], flag: true }],
   [['--count', '2'], { count: 4 }],
   [['--maybe', '--flag'], { maybe: true, flag: true }],
-])('%j is read as before', (words, options) => {
+])('still parses %j correctly', (words, options) => {
   const command = new Command()
     .option('--one <folder>')
     .option('--some <folder...>')
@@ -51,7 +51,7 @@ test.each([
   [['--last-failed', '--dry-run']],
   [['--last-failed', '--seed', '2']],
   [['--dry-run', '--resume']],
-])('run %j is refused, because one of them would have no effect', async (words) => {
+])('rejects run %j, because one of the flags would have no effect', async (words) => {
   const parsed = allVerbs().parseAsync(['run', ...words], { from: 'user' })
   await expect(parsed).rejects.toThrow('cannot be used with')
 })

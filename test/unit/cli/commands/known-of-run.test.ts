@@ -23,7 +23,7 @@ function runWith(...bodies: readonly EventBody[]): string {
   return folder
 }
 
-/** The events of a run that has this run as its baseline, and sees the same. */
+/** The events of a run that uses these known differences as its baseline and matches the first one. */
 function next(all: readonly KnownCase[]): readonly EventBody[] {
   const place = { subject: facts, oracles: ['differential'] }
   const { event } = knownHere({ folder: 'x', all, place, today: '2026-11-22' })
@@ -38,7 +38,7 @@ function next(all: readonly KnownCase[]): readonly EventBody[] {
   return [event, { type: 'known-matched', ...seen, ...about }]
 }
 
-test('what a run has found is known in the next one, and in the one after that', () => {
+test('findings of a baseline run stay known through two later runs', () => {
   const told = { id: 'GE-7f3a9c21', index: 1, kind: 'value', summary: 's' }
   const found = findingEvents({ ...told, reference: 'a', subject: 'b' }).map((event) =>
     event.type === 'finding-closed' ? { ...event, sighting: SIGHTING } : event,

@@ -10,7 +10,7 @@ import { OTHER_LIBRARY } from '../../../other-library.js'
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-windows-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Replays a file and gives the events of the run. */
+/** Replays a file and returns the run's events. */
 async function eventsOf(file: string, subject: string, windows?: WindowOptions, mutant?: string) {
   let run = ''
   const onFolder = (name: string) => {
@@ -26,7 +26,7 @@ async function eventsOf(file: string, subject: string, windows?: WindowOptions, 
   return { exitCode, all, ids: all('finding-closed').map(({ id }) => id) }
 }
 
-/** Sessions that see one another's work, with a table that is filled long before it is read. */
+/** Sessions that see each other's writes, and a table that is filled long before it is read. */
 const LINES = [
   ['a', 'CREATE TABLE t (k INTEGER, b BLOB)'],
   ['a', "INSERT INTO t VALUES (1, 'abc'::BLOB)"],
@@ -62,7 +62,7 @@ test('a file gives the same findings in windows as in one plan', async () => {
   expect(same.exitCode).toBe(0)
 }, 300_000)
 
-test('a session that ends leaves nothing to the next one, in whichever window that begins', async () => {
+test('a closed session leaks no state to the next one, across window boundaries', async () => {
   const visit = (id: number) => [
     [`visitor ${id}`, `SET search_path TO ${id % 2 ? 'odd' : 'even'}`],
     [`visitor ${id}`, `CREATE TEMP TABLE stage (c${id} INTEGER)`],
@@ -93,7 +93,7 @@ function scriptEvents(name: string, lines: readonly string[], subject: string, m
   return eventsOf(file, subject, { fromBytes: 0, ...more })
 }
 
-test('what differs only in the end is found with the statements that wrote it', async () => {
+test('reports a final state mismatch with the statements that caused it', async () => {
   const rows = ['CREATE TABLE other (k INTEGER);', 'CREATE TABLE t (k INTEGER);']
   const copy = ['COPY t FROM stdin;', '1', '2', '\\.', 'INSERT INTO other VALUES (1);']
   const { all } = await scriptEvents(
@@ -111,7 +111,7 @@ test.each([
   ['every-oid-text', 'SELECT 1;', 'type'],
   ['status-always-idle', 'BEGIN;', 'status'],
 ])(
-  '%s does not hide the wrong rows that a long file leaves',
+  '%s does not mask wrong final rows in a streamed file',
   async (mutant, first, kind) => {
     const lab = await startLab({ nodes: 1, mutations: new Set(['default-as-null']) })
     onTestFinished(() => lab.close())
@@ -125,7 +125,7 @@ test.each([
   300_000,
 )
 
-test('what does not show again is reported with its line and why, and its case can be run', async () => {
+test('reports an unreproduced mismatch with its line, the reason and a runnable case', async () => {
   const lines = [
     'CREATE TABLE t (k INTEGER PRIMARY KEY);',
     'INSERT INTO t VALUES (1), (2), (1);',
@@ -147,7 +147,7 @@ test('what does not show again is reported with its line and why, and its case c
   expect(shown).toMatch(/CREATE TABLE t [^;]*;\nSELECT k FROM t;/)
 }, 300_000)
 
-test('an upgrade names the lines that change, by their cause', async () => {
+test('upgrade groups the changed lines by cause', async () => {
   const version = 'SELECT library_version FROM pragma_version();'
   const lines = Array.from({ length: 30 }, (_, at) => (at % 10 === 4 ? version : `SELECT ${at};`))
   const more = { upgrade: { speed: false } }

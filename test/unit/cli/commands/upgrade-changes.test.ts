@@ -11,7 +11,7 @@ const error = (message: string): Outcome => ({ kind: 'error', errorClass: 'binde
 
 type Answers = readonly [Mismatch['mismatch'], Outcome, Outcome]
 
-/** What changes in each step, by what both versions answer to it. */
+/** Describes each step's change, given the results of both versions. */
 function changed(...steps: readonly Answers[]) {
   const records = (side: 1 | 2) => steps.map((step) => ({ outcomes: [step[side]] }))
   const evidence = { reference: { records: records(1) }, subject: { records: records(2) } }
@@ -21,7 +21,7 @@ function changed(...steps: readonly Answers[]) {
   })
 }
 
-test('the statements with the same change are counted together, whatever their expressions', () => {
+test('groups statements with the same change, even if their expressions differ', () => {
   const division = 'Invalid Input Error: Division by zero in expression'
   const steps = changed(
     ['value', row, row],
@@ -43,7 +43,7 @@ test('the statements with the same change are counted together, whatever their e
   ])
 })
 
-test('changes that no answer shows are found by the text, between the versions that have them', () => {
+test('detects silent changes in the SQL text, only for version ranges that include them', () => {
   const found = (sql: string, from = '1.5.6', to = '2.0.0') =>
     silentChangesBetween(from, to).filter(({ isIn }) => isIn(sql)).length
   expect(found("FROM 's3://b/a.csv?s3_region=eu'")).toBe(1)

@@ -13,7 +13,7 @@ import { numbered, syntheticRun } from '../../report/synthetic-run.js'
 afterEach(() => void vi.unstubAllEnvs())
 
 const CONTROL = /[^\P{Cc}\n]|[\u202a-\u202e\u2066-\u2069]/u
-/** Texts that do something to a terminal or to a job, among others. */
+/** Arbitrary text mixed with terminal escape sequences and GitHub workflow commands. */
 const hostile = fc
   .array(
     fc.oneof(
@@ -33,7 +33,7 @@ const hostile = fc
   )
   .map((parts) => parts.join(''))
 
-test('no control character but a line feed is printed', () => {
+test('escapes every control character except line feed', () => {
   fc.assert(
     fc.property(hostile, (text) => {
       expect(printable(text)).not.toMatch(CONTROL)
@@ -42,13 +42,13 @@ test('no control character but a line feed is printed', () => {
   expect(printable('a\tb\u001b[31m\n')).toBe('a    b\\u001b[31m\n')
 })
 
-test('only our own colours and movements stay', () => {
+test('keeps only the color and cursor sequences that goldeneye uses', () => {
   const own = '\u001b[35mx\u001b[39m\u001b[3A\u001b[0J\r\u001b[2K'
   expect(printable(own, 'colours')).toBe(own)
   expect(printable('\u001b[31m\u001b[3A\r', 'colours')).toBe('\\u001b[31m\\u001b[3A\\u000d')
 })
 
-test('in a job of GitHub, nothing that others wrote is a command', () => {
+test('neutralizes workflow commands in untrusted text in GitHub Actions', () => {
   expect(printable('::error::x')).toBe('::error::x')
   vi.stubEnv('GITHUB_ACTIONS', 'true')
   fc.assert(
@@ -59,7 +59,7 @@ test('in a job of GitHub, nothing that others wrote is a command', () => {
   expect(printable('::error::x', 'commands')).toBe('::error::x')
 })
 
-/** Adds a text to whatever a server, a file or a user has written in an event. */
+/** Appends text to every event field that comes from a server, a file or a user. */
 function withText(value: unknown, text: string, key = ''): unknown {
   if (typeof value === 'string') return FREE.has(key) ? `${value}${text}` : value
   if (Array.isArray(value)) return value.map((one) => withText(one, text, key))
@@ -75,7 +75,7 @@ const FREE = new Set(
   ),
 )
 
-test('whatever an event says, the console prints lines without control characters', () => {
+test('console lines contain no control characters, whatever the events contain', () => {
   fc.assert(
     fc.property(hostile, fc.integer({ min: 1, max: 60 }), (text, length) => {
       const whole = syntheticRun().map(({ v: _v, seq: _seq, t: _t, ...body }) => body as EventBody)

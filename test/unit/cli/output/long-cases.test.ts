@@ -11,8 +11,8 @@ function momentAfter(count: number): ExecutionState {
   return { records: Array.from({ length: count }) } as unknown as ExecutionState
 }
 
-describe('a case that takes its time says how far it is', () => {
-  test('and a short one does not', async () => {
+describe('progress of long cases', () => {
+  test('is shown only from 500 statements on', async () => {
     const { texts, watches } = told()
     const lookOn = watches?.reference.before
     await lookOn?.(momentAfter(499))
@@ -21,7 +21,7 @@ describe('a case that takes its time says how far it is', () => {
     expect(texts).toEqual(['reference: 1 234 statements'])
   })
 
-  test('clients are counted together, and anew in the next case', () => {
+  test('sums the statements of all clients, and resets for the next case', () => {
     const { texts, watches } = told()
     const { sends, ended } = watches?.subject ?? {}
     for (let n = 0; n < 501; n += 1) sends?.()

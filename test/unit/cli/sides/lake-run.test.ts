@@ -26,7 +26,7 @@ function configFile(config: unknown): string {
   return file
 }
 
-test('the client is put in front of both sides for its workload alone', () => {
+test('uses the DuckLake client on both sides only if every workload needs it', () => {
   const named = (name: string) => WORKLOADS.filter((workload) => workload.name === name)
   expect(areForClients(named('ducklake-client'))).toBe(true)
   expect(areForClients([...named('ducklake-client'), ...named('queries')])).toBe(false)
@@ -41,7 +41,7 @@ test.each([
     { subject: 'ducklake:lab', reference: 'none' },
     { reference: 'none', subject: 'ducklake:lab' },
   ],
-])('%j', (flags, expected) => {
+])('adds the DuckLake client to %j', (flags, expected) => {
   expect(withClients({ ...flags, config: configFile({}) })).toMatchObject(expected)
 })
 
@@ -58,7 +58,7 @@ test('a run compares a catalog server with PostgreSQL, if that is installed', ()
     expect(withClientsForRun({ ...flags, ...other }).reference).toBe('ducklake')
 })
 
-test('a name of the config file can hold the catalog, with its password and flags', () => {
+test('a configured target can host the catalog, and keeps its password and flags', () => {
   const prod = { kind: 'pg', url: 'postgres://u@h/d', password: { env: 'PROD_PASSWORD' } }
   const config = configFile({ targets: { prod }, subject: 'prod' })
   vi.stubEnv('PROD_PASSWORD', 'hunter2')

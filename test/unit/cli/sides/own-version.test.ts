@@ -29,7 +29,7 @@ beforeEach(() => {
   vi.stubEnv('GOLDENEYE_REFERENCE', undefined)
 })
 
-/** As if npm had installed it before. */
+/** Fakes a DuckDB version that npm has already installed in the cache. */
 function installedBefore(version: string): void {
   const place = join(folder, 'goldeneye', 'duckdb', version, 'node_modules', installedBindings())
   mkdirSync(place, { recursive: true })
@@ -50,7 +50,7 @@ async function opened(subject: string, reference?: string) {
   return { ...sides, said }
 }
 
-test('an endpoint is compared with the DuckDB that it runs', async () => {
+test('compares an endpoint with the DuckDB version that it runs', async () => {
   installedBefore('1.5.5')
   const url = await labOf(OTHER_LIBRARY)
   const { sides, said, perturbed } = await opened(url)
@@ -65,7 +65,7 @@ test('an endpoint is compared with the DuckDB that it runs', async () => {
   expect((await own?.open())?.facts.duckdb).toBe('1.5.5')
 })
 
-test('without that version and without a network, the usual one is the reference', async () => {
+test('falls back to the bundled DuckDB if that version cannot be installed', async () => {
   const registry = createServer((_, answer) => answer.writeHead(503).end())
   await new Promise<void>((listening) => registry.listen(0, '127.0.0.1', listening))
   onTestFinished(() => void registry.close())
@@ -78,7 +78,7 @@ test('without that version and without a network, the usual one is the reference
   )
 })
 
-test('the reference has a file where the endpoint has one: both refuse the same types', async () => {
+test('the reference uses file storage if the endpoint does, so both reject the same types', async () => {
   const { port } = await startServer(undefined, { path: join(folder, 'own.duckdb') })
   const { sides } = await opened(`postgres://goldeneye@127.0.0.1:${port}/own?sslmode=disable`)
   const variant = statement('CREATE TABLE t (v VARIANT)')

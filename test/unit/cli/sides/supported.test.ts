@@ -39,7 +39,7 @@ test.each([
       'the workload typed-mutations leaves out upserts, keys and CHECK constraints: INSERT ... ON CONFLICT is not understood',
     ],
   ],
-] as const)('of a workload %s runs, and the run says so', (_, profile, count, said) => {
+] as const)('runs %s of a workload, and reports what is skipped', (_, profile, count, said) => {
   const events: EventBody[] = []
   const sides = { reference: absentTarget, subject: absentTarget, profile }
   const emit = (event: EventBody) => void events.push(event)

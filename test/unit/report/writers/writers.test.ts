@@ -215,13 +215,13 @@ describe('junit.xml', () => {
     expect(xml.match(/<failure /g)).toHaveLength(3)
   })
 
-  test('holds no character that XML cannot, and no value as markup', () => {
+  test('contains no invalid XML characters, and no value as markup', () => {
     expect(xml.replace(/[\t\n\r]/g, '')).not.toMatch(/\p{Cc}/u)
     expect(xml).toContain('<![CDATA[GE-00c0ffee')
     expect(xml.replace(/<!\[CDATA\[[\s\S]*?\]\]>/g, '')).not.toContain('<img')
   })
 
-  test('is an error where the run proves nothing', () => {
+  test('reports an error if the run is inconclusive', () => {
     const lost = numbered([started, { type: 'target-lost', target: 'lab', reason: 'gone' }])
     expect(junitXml(summarize(lost), 'r')).toMatch(
       /<error message="inconclusive: .*type="inconclusive"/,
@@ -238,7 +238,7 @@ describe('Markdown', () => {
     expect(odd && findingMarkdown(odd, summary, 'r')).toContain("SELECT '\\u0000\\u001b',\t0;")
   })
 
-  test('of a finding is an issue that can be pasted', () => {
+  test('formats a finding as an issue that can be pasted', () => {
     const [finding] = summary.findings
     const text = finding ? findingMarkdown(finding, summary, 'reports/a-run') : ''
     expect(withoutBlobs(text)).toMatchInlineSnapshot(`
@@ -288,14 +288,14 @@ describe('Markdown', () => {
     `)
   })
 
-  test('lets no value out of its place', () => {
+  test('escapes values outside of code blocks', () => {
     const text = summaryMarkdown(summary, 'reports/a-run')
     const outside = text.replace(/^(`{3,})\w*\n[\s\S]*?\n\1$/gm, '')
     expect(outside).not.toMatch(/(?<!\\)<img/)
     expect(text).toContain('\\<img')
   })
 
-  test('stays under what a CI job keeps', () => {
+  test('stays under the size limit of a CI job summary', () => {
     const many = Array.from({ length: 130 }, (_, index) =>
       findingEvents({
         id: `GE-${String(index).padStart(8, '0')}`,
@@ -312,7 +312,7 @@ describe('Markdown', () => {
   })
 })
 
-test('a file that cannot be written leaves no draft behind', () => {
+test('a failed write leaves no temporary file behind', () => {
   mkdirSync(join(out, 'taken'))
   expect(() => writeWhole(join(out, 'taken'), 'x')).toThrow()
   expect(readdirSync(out)).toEqual(['taken'])

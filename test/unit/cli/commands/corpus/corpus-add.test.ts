@@ -62,7 +62,7 @@ const TOLD = {
   ].map(([text = '', reference = '']) => ({ session: 'a', text, reference, subject: 'done' })),
 }
 
-/** A run that has found it, as goldeneye writes it down. */
+/** Writes the folder of a run that has the finding. */
 function writeRun(name: string, told: Partial<typeof TOLD> = {}): void {
   const events = numbered([started, finishedCase(1), ...findingEvents({ ...TOLD, ...told })])
   const lines = events.map((event) => `${JSON.stringify(event)}\n`).join('')
@@ -83,7 +83,7 @@ async function refusal(word: string, flags: GivenFlags = {}): Promise<string> {
   return `${error.message} / ${error.hint}`.replaceAll(`${folder}/`, '')
 }
 
-test('a finding is kept under what it shows, with what the reference did', async () => {
+test('saves a finding under a descriptive name, with expectations from the reference', async () => {
   writeRun('2026-11-22T100000Z-run-a')
   expect(await add('GE-7f3a9c21')).toBe('corpus/regressions/type-select-sum-decimal.case.sql')
   expect(
@@ -103,7 +103,7 @@ test('a finding is kept under what it shows, with what the reference did', async
   `)
 })
 
-test('the same finding twice is said with its file, and another one of its name gets a number', async () => {
+test('does not add a finding twice, and numbers a different finding with the same name', async () => {
   writeRun('2026-11-22T100000Z-run-a')
   await add('GE-7f3a9c21')
   expect(await add('GE-7f3a9c21')).toBe(
@@ -115,7 +115,7 @@ test('the same finding twice is said with its file, and another one of its name 
   expect(await add(other)).toBe('corpus/regressions/type-select-sum-decimal-2.case.sql')
 })
 
-test('the folder of a finding that was copied without its run is still that finding', async () => {
+test('recognizes a finding folder that was copied without its run', async () => {
   writeRun('2026-11-22T100000Z-run-a')
   cpSync(at('reports/2026-11-22T100000Z-run-a/findings/GE-7f3a9c21'), at('mine'), {
     recursive: true,
@@ -128,7 +128,7 @@ test('the folder of a finding that was copied without its run is still that find
   expect(await refusal(at('mine'))).toContain('this mismatch was seen once and not again')
 })
 
-test('a file of our own is kept as it stands, under its own name, and never over another', async () => {
+test('copies a case file unchanged under its own name, and never overwrites a file', async () => {
   const text = '-- goldeneye case 1\n-- Why it matters.\nSELECT 1;\n'
   const file = writeText('My Case.case.sql', text)
   const to = at('corpus/seeds')
@@ -140,7 +140,7 @@ test('a file of our own is kept as it stands, under its own name, and never over
   )
 })
 
-test('a shell script and a blob become cases; a path of this machine is told', async () => {
+test('converts a shell script and a blob to cases, and warns about absolute paths', async () => {
   const sql = writeText('session.sql', ".mode csv\nSELECT * FROM '/data/mine/x.csv';\n")
   expect(await add(sql)).toBe(
     [
@@ -152,7 +152,7 @@ test('a shell script and a blob become cases; a path of this machine is told', a
   expect(await add(blob)).toBe('corpus/regressions/select-max-date.case.sql')
 })
 
-test('what cannot be added says why, and nothing is written', async () => {
+test('explains why a case cannot be added, and writes nothing', async () => {
   writeRun('2026-11-22T100000Z-run-a', { id: 'GE-00000002', status: 'unconfirmed' } as object)
   expect(await refusal('GE-00000001')).toContain('no run below reports has a finding GE-00000001')
   expect(await refusal('GE-00000002')).toMatch(
@@ -173,7 +173,7 @@ async function list(flags: GivenFlags = {}): Promise<{ code: number; text: strin
   return { code, text: printed }
 }
 
-test('list: a line a case; what is broken is said and does not hide the others', async () => {
+test('list prints one line per case, and reports a broken file without hiding the others', async () => {
   writeRun('2026-11-22T100000Z-run-a')
   await add('GE-7f3a9c21')
   writeText(
@@ -181,7 +181,7 @@ test('list: a line a case; what is broken is said and does not hide the others',
     '-- goldeneye case 1\n-- features: delete, merge\nSELECT 1;\n-- @session b\nSELECT 2;\n',
   )
   expect(await list()).toEqual({ code: 0, text: expect.any(String) })
-  // How wide it is hangs on the name of the test's folder.
+  // Column widths depend on the name of the temporary folder.
   expect(printed.replaceAll(/ {2,}/g, '  ')).toMatchInlineSnapshot(`
     "file  kind  statements  sessions  finding  mismatch  features
     corpus/regressions/type-select-sum-decimal.case.sql  regression  4  1  GE-7f3a9c21  type  –

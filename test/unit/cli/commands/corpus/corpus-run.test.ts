@@ -22,7 +22,7 @@ let sides: Sides
 
 beforeAll(async () => {
   const reference = await openDuckDBTarget({ name: 'reference', directory, threads: 1 })
-  // What a case can see of this setting is a difference that is always there.
+  // A case that reads this setting always produces a mismatch.
   const settings = { threads: '1', nested_loop_join_threshold: '0' }
   const subject = await openDuckDBTarget({ name: 'subject', directory, settings })
   const capabilities = new Set([...duckdb.capabilities].filter((one) => one !== 'portals'))
@@ -95,7 +95,7 @@ async function check(folder: string, workers: number, timeoutMs = 30_000) {
   return { checked, events, count: entries.length }
 }
 
-/** `refused.case.sql:5 cannot-run ...`: what became of each case. */
+/** Formats each case's result as a line such as `refused.case.sql:5 cannot-run ...`. */
 function lines(checked: readonly CorpusCaseResult[]): readonly string[] {
   return checked.map(({ file, kind, line, text }) => {
     const place = `${file.replace(/^.*\//, '')}${line === undefined ? '' : `:${line}`}`
@@ -103,7 +103,7 @@ function lines(checked: readonly CorpusCaseResult[]): readonly string[] {
   })
 }
 
-test('each case has its answer, and who cannot run says why, with the line', async () => {
+test('reports a result for each case, with the line and reason if it cannot run', async () => {
   const { checked, count, events } = await check(writeCases(), 1)
   expect(lines(checked)).toEqual([
     'agrees.case.sql agrees',
@@ -124,7 +124,7 @@ test('each case has its answer, and who cannot run says why, with the line', asy
   expect(events.filter(({ type }) => type === 'finding-closed')).toHaveLength(1)
 })
 
-test('what is told, and its order, do not depend on the number of workers', async () => {
+test('emits the same events in the same order for any number of workers', async () => {
   const folder = writeCases()
   const alone = await check(folder, 1)
   const together = await check(folder, 3)
@@ -134,7 +134,7 @@ test('what is told, and its order, do not depend on the number of workers', asyn
   expect(timeless(together.events)).toEqual(timeless(alone.events))
 })
 
-test('a case that hangs is given up, and that is said', async () => {
+test('times out a case that hangs and reports it', async () => {
   const endless = 'range(100000000) a, range(100000) b WHERE (a.range * b.range) % 7 = 3;'
   const folder = writeCases({ 'slow.case.sql': `SELECT count(*) FROM ${endless}` })
   const { checked } = await check(folder, 1, 100)

@@ -26,7 +26,7 @@ import { FeatureIndex } from '../../../../../src/corpus/minimize/feature-index.j
 import { UsageError } from '../../../../../src/model/errors.js'
 import { installedDuckDB } from '../../../../../src/targets/duckdb/installed.js'
 
-/** Takes the process down: DuckDB reads nested JSON by recursion. */
+/** Crashes the process with a stack overflow, because DuckDB parses nested JSON recursively. */
 const DEADLY = "SELECT json_structure(repeat('[', 100000) || repeat(']', 100000));\n"
 
 const WRITES = 'CREATE TABLE t (k INTEGER);\nINSERT INTO t VALUES (1), (2);\n'
@@ -38,7 +38,7 @@ const CORPUS: Readonly<Record<string, string>> = {
   'regressions/held.case.sql': 'CREATE TABLE t (k INTEGER);\n',
 }
 
-/** A folder of its own with these files in it; gone when the test ends. */
+/** Creates a temporary folder with these files, which is removed when the test ends. */
 function newFolder(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-minimize-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))
@@ -58,7 +58,7 @@ const filesIn = (folder: string): readonly string[] =>
     .filter((name) => name.endsWith('.sql'))
     .sort()
 
-/** Runs the verb on a folder's `corpus` and gives what it said, without times and paths. */
+/** Runs the command on a folder's `corpus` and returns its output, without timings and paths. */
 async function minimize(folder: string, flags: GivenFlags = {}) {
   const stdout = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
@@ -82,7 +82,7 @@ async function minimize(folder: string, flags: GivenFlags = {}) {
 const inCorpus = (files: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(files).map(([name, text]) => [join('corpus', name), text]))
 
-test('tells what stays and what could go, and changes nothing; then copies, then deletes', async () => {
+test('only reports by default, copies with --to, and deletes with --delete', async () => {
   const folder = newFolder(inCorpus(CORPUS))
   const told = await minimize(folder)
   expect(told).toMatchInlineSnapshot(`
@@ -141,7 +141,7 @@ test('tells what stays and what could go, and changes nothing; then copies, then
   ])
 })
 
-test('links: one file is one case under any name, in circles too; what cannot be read is broken', async () => {
+test('counts linked paths as one case, survives link cycles, and reports dangling links', async () => {
   const folder = newFolder(inCorpus({ 'z.sql': WRITES, 'folder.sql/in.case.sql': WRITES }))
   const corpus = join(folder, 'corpus')
   symlinkSync('z.sql', join(corpus, 'a.sql'))
@@ -158,7 +158,7 @@ test('links: one file is one case under any name, in circles too; what cannot be
   expect(existsSync(join(corpus, 'z.sql'))).toBe(false)
 })
 
-test('takes in what brings something: never over a file, never the same twice, no known difference', async () => {
+test('--merge adds only cases with new features, and skips duplicates and known differences without overwriting', async () => {
   const folder = newFolder({
     'corpus/a.case.sql': WRITES,
     'other/a.case.sql': 'SELECT lower(1);\n',
@@ -189,7 +189,7 @@ test('takes in what brings something: never over a file, never the same twice, n
   expect(filesIn(join(folder, 'other')).length).toBe(5)
 })
 
-test('an interrupted collection keeps what it has, and goes on there; a third starts nothing', async () => {
+test('resumes an interrupted feature collection, and starts no DuckDB once the index is complete', async () => {
   const folder = newFolder({ 'a.sql': 'SELECT 1;', 'b.sql': 'SELECT 2;', 'c.sql': 'SELECT 3;' })
   const files = minimizedFiles([folder])
   const references = referenceLanes(1)
@@ -216,7 +216,7 @@ test('an interrupted collection keeps what it has, and goes on there; a third st
   expect(lane?.facts.version).toBe(`v${installedDuckDB().replace(/-.*/, '')}`)
 })
 
-test('what contradicts itself is refused before anything is run', () => {
+test('rejects invalid or conflicting flags before running anything', () => {
   const folder = newFolder({ 'corpus/a.sql': 'SELECT 1;', 'used/b.sql': 'SELECT 1;' })
   const corpus = join(folder, 'corpus')
   const refused: readonly (readonly [readonly string[], GivenFlags])[] = [
@@ -238,7 +238,7 @@ test('what contradicts itself is refused before anything is run', () => {
   expect(existsSync(join(folder, 'new'))).toBe(false)
 })
 
-test('deleting asks a terminal, and there is none', () => {
+test('--delete without --yes requires a terminal', () => {
   const setTerminal = (value: boolean) =>
     Object.defineProperty(process.stdin, 'isTTY', { value, configurable: true })
   const before = process.stdin.isTTY

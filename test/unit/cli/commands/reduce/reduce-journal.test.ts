@@ -30,7 +30,7 @@ const mask = createMasker(['hunter2'])
 const open = (what: ReduceJournalKey = WHAT, isOwn = false) =>
   openJournal(file, what, { isOwn, mask })
 
-test('what was answered is known to the next one, for the same question alone', () => {
+test('a reopened journal returns the recorded results, separately for each signature', () => {
   const { about } = open()
   about('a value').remember('k1', { fails: true })
   about('a value').remember('k2', { fails: false, instead: 'both sides agree' })
@@ -44,7 +44,7 @@ test('what was answered is known to the next one, for the same question alone', 
   expect([...again.about('a type').known]).toEqual([['k1', { fails: false }]])
 })
 
-test('a torn last line is left out, and nothing is glued to it', () => {
+test('ignores a partially written last line and appends on a new line', () => {
   open().about('x').remember('k1', { fails: true })
   appendFileSync(file, '{"key":"torn","fai')
   open().about('x').remember('k2', { fails: false })
@@ -56,28 +56,31 @@ test.each([
   ['tool', { tool: '2' }],
   ['target', { sides: ['lab'] }],
   ['version', { versions: ['v1', 'v3'] }],
-])('answers of another %s are not used, which is said, and they stay in the file', (_, other) => {
-  open().about('x').remember('k1', { fails: true })
-  const next = open({ ...WHAT, ...other })
-  expect(next.unused).toContain('another')
-  expect(next.size).toBe(0)
-  next.about('x').remember('k1', { fails: false })
-  expect(readFileSync(file, 'utf8').match(/"key"/g)).toHaveLength(2)
-  expect([
-    ...open({ ...WHAT, ...other })
-      .about('x')
-      .known.values(),
-  ]).toEqual([{ fails: false }])
-})
+])(
+  'does not reuse results of a different %s, but reports that and keeps them in the file',
+  (_, other) => {
+    open().about('x').remember('k1', { fails: true })
+    const next = open({ ...WHAT, ...other })
+    expect(next.unused).toContain('another')
+    expect(next.size).toBe(0)
+    next.about('x').remember('k1', { fails: false })
+    expect(readFileSync(file, 'utf8').match(/"key"/g)).toHaveLength(2)
+    expect([
+      ...open({ ...WHAT, ...other })
+        .about('x')
+        .known.values(),
+    ]).toEqual([{ fails: false }])
+  },
+)
 
-test('after the end of a reduction the next one begins anew', () => {
+test('starts empty after a finished reduction', () => {
   const journal = open()
   journal.about('x').remember('k1', { fails: true })
   journal.finish()
   expect(open()).toMatchObject({ size: 0, unused: undefined })
 })
 
-test('a file of our own goes away with the end, and one without a whole line is no obstacle', () => {
+test('deletes a default journal when finished, and tolerates a partial first line in it', () => {
   open(WHAT, true).finish()
   expect(existsSync(file)).toBe(false)
   const journal = open(WHAT, true)
@@ -87,7 +90,7 @@ test('a file of our own goes away with the end, and one without a whole line is 
 })
 
 test.each(['SELECT 1;\n', '{"a":1}\n', '{"format":"goldeneye reduction 9","of":"x"}\n'])(
-  'a file of something else is refused and left as it is: %j',
+  'rejects a file that is not a journal and leaves it unchanged: %j',
   (text) => {
     open(WHAT, true).finish()
     writeFileSync(file, text)
@@ -97,7 +100,7 @@ test.each(['SELECT 1;\n', '{"a":1}\n', '{"format":"goldeneye reduction 9","of":"
   },
 )
 
-test('a place that cannot be written is said before the work', () => {
+test('reports an unwritable path when the journal is opened', () => {
   open()
   expect(() => openJournal(join(file, 'b.ndjson'), WHAT, { isOwn: true, mask })).toThrow(
     /cannot be written/,

@@ -10,7 +10,7 @@ import {
   unseenText,
 } from '../../../../../src/cli/commands/reduce/reduce-words.js'
 
-test('a difference that is not seen again, and one that is another each time', () => {
+test('distinguishes a mismatch that does not reproduce from one that changes on each run', () => {
   expect(unseenText({ of: 23, instead: ['every oracle agrees'] })).toBe(
     unseenText({ of: 23, instead: ['both sides agree'] }),
   )
@@ -23,7 +23,7 @@ test('a difference that is not seen again, and one that is another each time', (
   )
 })
 
-test('the command that goes on has what was given, and no password', () => {
+test('the resume command keeps the given flags but omits the password', () => {
   const flags = { subject: 'postgres://me:hunter2@h/x', workers: '2', journal: 'my journal.ndjson' }
   const command = resumeCommand('big case.sql', flags)
   expect(command).toMatch(/^npx --no-install goldeneye reduce 'big case\.sql' --subject /)
@@ -31,7 +31,7 @@ test('the command that goes on has what was given, and no password', () => {
   expect(command).not.toContain('hunter2')
 })
 
-test('the command that goes on writes over nothing: where the output is there by now, it names the next', () => {
+test('the resume command names a new output file if the original one exists', () => {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-words-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const output = join(folder, 'small.case.sql')
@@ -45,13 +45,13 @@ test('the command that goes on writes over nothing: where the output is there by
 
 const BOTH = 'both sides agree'
 
-test('an interrupted search for the difference does not say that both sides agree', () => {
+test('does not claim that both sides agree if the runs were interrupted', () => {
   expect(unshownText(0, BOTH)).toBe('interrupted before it was run, so nothing can be said')
   expect(unshownText(3, BOTH)).toBe('interrupted; both sides agree so far (3 of 10 runs)')
   expect(unshownText(10, BOTH)).toBe('both sides agree, there is nothing to reduce (10 runs)')
 })
 
-test('the size of a case counts texts and parameters in UTF-8', () => {
+test('measures statements and parameters in UTF-8 bytes', () => {
   const text = "-- @params VARCHAR 'é'\nSELECT $1;\nSELECT 22;\n"
   expect(sizeOf(parseCase(text, 'a.sql').plan)).toEqual({ steps: 2, statements: 2, bytes: 27 })
 })

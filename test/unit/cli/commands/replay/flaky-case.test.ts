@@ -14,7 +14,7 @@ const folder = mkdtempSync(join(tmpdir(), 'goldeneye-flaky-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }))
 
 const out = join(folder, 'reports')
-/** The mutant draws from a fixed seed, so each new lab has its wrong answers in the same places. */
+/** The mutant uses a fixed seed, so each new lab returns wrong results at the same points. */
 const FAULTY = 'lab:nodes=1,mutant=value-wrong-at-times'
 const flags = { out, subject: FAULTY, reduceBudget: '0s', reporter: 'console,json' }
 
@@ -24,7 +24,7 @@ function caseWith(name: string, header: string): string {
   return file
 }
 
-test('a case that agrees in one run differs when it is repeated, and so does the case of its finding', async () => {
+test('@repeat exposes a flaky mismatch, and the case of its finding reproduces it', async () => {
   const replayed = (file: string, subject = FAULTY) =>
     printedBy(() => replay([file], { ...flags, subject, known: false }))
   expect((await replayed(caseWith('once', ''))).code).toBe(0)
@@ -51,7 +51,7 @@ test('corpus check repeats a case while other cases run in parallel', async () =
   expect(code).toBe(1)
 })
 
-test('a flaky difference is accepted, and is not called stale while its fault is there', async () => {
+test('a flaky known difference is not reported as stale while the bug remains', async () => {
   const known = { ...flags, known: join(folder, 'known'), issue: 'URL', reason: '...' }
   const added = await printedBy(() => knownAdd(caseWith('accepted', '-- @repeat 500'), known))
   expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('are placeholders')])
@@ -59,7 +59,7 @@ test('a flaky difference is accepted, and is not called stale while its fault is
   expect(stdout).toContain('still differs')
 })
 
-test('reduce gives a repeated case as many runs to show again', async () => {
+test('reduce gives a case with @repeat that many runs to reproduce', async () => {
   const file = caseWith('reduced', '-- @repeat 200')
   const { code, stdout } = await printedBy(() =>
     reduce(file, { ...flags, reduceBudget: '1h', maxExecutions: '1' }),
@@ -67,7 +67,7 @@ test('reduce gives a repeated case as many runs to show again', async () => {
   expect([code, stdout]).toEqual([1, expect.stringContaining('-- @repeat 149')])
 })
 
-test.each(['0', '1,000', '3 times', ''])('@repeat %s is refused', (value) => {
+test.each(['0', '1,000', '3 times', ''])('rejects @repeat %s', (value) => {
   const text = `-- goldeneye case 1\n-- @repeat ${value}\nSELECT 1;`
   expect(() => parseCase(text, 'x')).toThrow('x:2: this header line is malformed')
 })

@@ -52,7 +52,7 @@ SELECT i, current_setting('nested_loop_join_threshold')::VARCHAR AS n FROM t;
 -- @session b
 SELECT 'the end' AS e;`
 
-/** What a person reads who writes these lines. */
+/** Steps through the case with these input lines, and returns the output. */
 async function stepThrough(keys: readonly string[]) {
   const input = new PassThrough()
   const said: string[] = []
@@ -87,7 +87,7 @@ function none(): ExecutionObserver {
   return { before: () => undefined }
 }
 
-test('without a reference only the subject has answered', async () => {
+test('shows only the results of the subject if there is no reference', async () => {
   const both = sides
   onTestFinished(() => {
     sides = both
@@ -98,7 +98,7 @@ test('without a reference only the subject has answered', async () => {
   expect(text).not.toContain('reference')
 })
 
-test('step by step: the statement, then what both sides answered', async () => {
+test('shows each statement, then the results of both sides', async () => {
   const { text, ended } = await stepThrough(['', 'n', '', 'x', '', ''])
   expect(ended).toBe('4 steps')
   expect(text).toMatchInlineSnapshot(`
@@ -135,25 +135,25 @@ test('step by step: the statement, then what both sides answered', async () => {
   `)
 })
 
-test('c goes on to the end and says only what differs', async () => {
+test('c continues to the end and prints only mismatches', async () => {
   const { text, ended } = await stepThrough(['c'])
   expect(ended).toBe('4 steps')
   expect(text).not.toContain('rows changed')
   expect(text).toMatch(/step 3, line 3:\n {2}reference/)
 })
 
-test('s copies what no shell reaches, and q ends it', async () => {
+test('s saves a copy of in-process databases, and q quits', async () => {
   const { text, ended } = await stepThrough(['', '', 's', 'q'])
   expect(ended).toBe('interrupted')
   expect(text).toContain('duckdb /copy-1/reference.duckdb')
   expect(existsSync(join(directory, 'copy-2', 'subject.duckdb'))).toBe(true)
 })
 
-test('the end of the input ends it, too', async () => {
+test('quits at the end of the input', async () => {
   expect((await stepThrough([''])).ended).toBe('interrupted')
 })
 
-test('a side that has ended is not waited for', async () => {
+test('the barrier does not wait for a side that has left', async () => {
   const met: string[] = []
   const meeting = new Barrier<string>(async (all) => void met.push([...all.values()].join('+')))
   const both = [meeting.arrive('subject', 'b1'), meeting.arrive('reference', 'a1')]
@@ -165,14 +165,14 @@ test('a side that has ended is not waited for', async () => {
   expect(met).toEqual(['a1+b1', 'b2', 'b3'])
 })
 
-test('what happens at a meeting is thrown at both', async () => {
+test('an error in the barrier action rejects both sides', async () => {
   const meeting = new Barrier<string>(() => Promise.reject(new Interrupted()))
   const both = [meeting.arrive('subject', ''), meeting.arrive('reference', '')]
   const ended = await Promise.allSettled(both)
   expect(ended.map(({ status }) => status)).toEqual(['rejected', 'rejected'])
 })
 
-test('an execution is given up in the midst of a statement, and what it made is dropped', async () => {
+test('aborting in the middle of a statement drops the objects of the case', async () => {
   const controller = new AbortController()
   const abortSoon: ExecutionObserver = {
     before: ({ records }) => {
@@ -215,7 +215,7 @@ ATTACH ':memory:' AS \${db:other};
 CREATE TABLE \${db:other}.main.o (s VARCHAR);
 INSERT INTO \${db:other}.main.o VALUES ('there');`
 
-test('what is kept can be opened again, and what is not in it is said', async () => {
+test('kept databases can be reopened, and a note lists what was not copied', async () => {
   const kept: { scope: Scope; what: Kept }[] = []
   const keeper: ExecutionObserver = {
     ...none(),
@@ -259,7 +259,7 @@ test.each([
   [['a.sql'], { step: true }, 'there is no terminal', 'in a terminal'],
   [['a.sql'], { keep: true }, 'the lab of this command ends with it', 'goldeneye lab up'],
   [['secret.sql'], {}, 'secret.sql:2: the secret key is not set', 'export GOLDENEYE_SECRET_KEY'],
-])('replay %j %j is refused before anything is started', async (names, flags, says, next) => {
+])('rejects replay %j %j before starting anything', async (names, flags, says, next) => {
   const texts = {
     'a.sql': 'SELECT 1;',
     'b.sql': 'SELECT 1;',
@@ -267,7 +267,7 @@ test.each([
   }
   for (const [name, text] of Object.entries(texts)) writeFileSync(join(directory, name), text)
   const files = names.map((name) => join(directory, name))
-  // Whoever runs the tests may sit before one.
+  // The tests themselves may run in a terminal.
   Object.defineProperty(process.stdin, 'isTTY', { value: false, configurable: true })
   const refused = await replay(files, flags).catch((error: unknown) => error)
   if (!(refused instanceof UsageError)) throw refused
