@@ -10,6 +10,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
+import { isSameDefinition } from './definitions.js'
 
 export const state = defineOracle({
   name: 'state',
@@ -86,7 +87,9 @@ function compare(
 ): Mismatch | undefined {
   const all = new Set([...left.objects.keys(), ...right.objects.keys()])
   const names = [...all].filter((name) => !moved.has(name)).sort()
-  const differing = names.filter((name) => left.objects.get(name) !== right.objects.get(name))
+  const differing = names.filter(
+    (name) => !isSameDefinition(left.objects.get(name), right.objects.get(name)),
+  )
   // The first object names the mismatch. A server that changes the constraints of every table must not hide lost rows by that.
   const ofRows = differing.filter(
     (name) => name.startsWith(ROWS) && columnsOf(left, name) === columnsOf(right, name),

@@ -69,3 +69,22 @@ test.each<[string, Side]>([
 ])('%s proves nothing', (_, subject) => {
   expect(judge(subject).kind).toBe('inconclusive')
 })
+
+test.each([
+  ['agree', `CAST('2020-01-01' AS "DATE")`, `CAST('2020-01-01' AS DATE)`],
+  ['agree', 'CAST(x AS "TIME WITH TIME ZONE"[])', 'CAST(x AS TIME WITH TIME ZONE[])'],
+  ['agree', 'TRY_CAST(f(x) AS STRUCT("y z" "UUID"))', 'TRY_CAST(f(x) AS STRUCT("y z" UUID))'],
+  ['agree', `CAST('a' AS "BLOB")`, `'a'::BLOB`],
+  ['mismatch', `CAST('a' AS "BLOB")`, `'b'::BLOB`],
+  ['mismatch', 'CAST(x AS "DATE")', 'CAST(x AS TIME)'],
+  ['mismatch', 'CAST(x AS "DECIMAL"(4, 1))', 'CAST(x AS DECIMAL(4, 2))'],
+  ['mismatch', `'CAST(x AS "DATE")'`, `'CAST(x AS DATE)'`],
+  ['mismatch', 'CAST("true" AS DATE)', 'CAST(true AS DATE)'],
+  ['mismatch', 'CAST(x AS DATE) + "true"', 'CAST(x AS DATE) + true'],
+])('only the spelling of a cast may differ in a default: %s for %s and %s', (kind, left, right) => {
+  const withDefault = (expression: string): Side => ({
+    answers,
+    state: [stateOf('n1', { 'columns:t': `"c" DATE NULL DEFAULT ${expression}` })],
+  })
+  expect(judge(withDefault(right), withDefault(left)).kind).toBe(kind)
+})
